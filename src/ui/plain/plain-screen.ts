@@ -80,7 +80,12 @@ export function statementsOn(model: ViewModel): readonly [above: Statement[], pi
       line: describeCluster(model.cluster.cluster(), text.language, false).join(' '),
     };
     return [
-      [...statements('text', [headerLine(model), ...spoken(text.home.sandboxAbout)]), ...greeting, cluster, ...statements('scene', scene)],
+      [
+        ...statements('text', [headerLine(model), ...spoken(text.home.sandboxAbout)]),
+        ...greeting,
+        cluster,
+        ...statements('scene', scene),
+      ],
       statements('action', action),
     ];
   }

@@ -165,11 +165,7 @@ export function claimMountsOf(pod: Pod): { readonly claim: string; readonly path
 }
 
 /** Where the files of a claim are, which may be on another machine. @returns undefined if the container does not mount it */
-export function directoryOfClaim(
-  state: KernelState,
-  container: LiveContainer,
-  claim: string,
-): Directory | undefined {
+export function directoryOfClaim(state: KernelState, container: LiveContainer, claim: string): Directory | undefined {
   const mount = mountsIn(container).find(({ volume }) => claimNameOf(container.pod, volume) === claim);
   if (!mount) return undefined;
   const source = sourceOf(container.process.mounts, mount.path);

@@ -1,6 +1,7 @@
 /** What is lit in the panorama, in sentences, for screen readers. */
 import type { Language } from '../../../sim/lib/language.ts';
 import { neutralise } from '../../words/line.ts';
+import { descriptionWordsIn } from '../scene/description/words.ts';
 import { sceneWordsIn } from '../scene/spoken-words.ts';
 import { isTrouble, type Panorama, type Requests, type Thing } from './panorama.ts';
 import { captionsOfLinks, stationsOf } from './places.ts';
@@ -41,7 +42,7 @@ export function describePanorama(panorama: Panorama): string {
 }
 
 export function describeRequests({ seconds }: Requests, language: Language): string {
-  const { problem, requestsAnswered, requestsFail } = sceneWordsIn[language];
+  const { problem, requestsAnswered, requestsFail } = { ...sceneWordsIn[language], ...descriptionWordsIn[language] };
   if ((seconds.at(-1) ?? 'silent') === 'silent') return `${wordsIn[language].sendsNothing}.`;
   return `${seconds.slice(-recentSeconds).includes('failed') ? `${problem}: ${requestsFail}` : requestsAnswered}.`;
 }

@@ -16,7 +16,12 @@ export function describeScene(scene: Scene): string[] {
 
 /** Whether the requests of a visitor that keeps sending are answered. These sentences are among those of its scene. */
 export function describeRequests({ visits }: Pick<Visitor, 'visits'>, language: Language): string[] {
-  return asSentences(visitSentences(speakerOf(language), visits.map(({ outcome }) => outcome)));
+  return asSentences(
+    visitSentences(
+      speakerOf(language),
+      visits.map(({ outcome }) => outcome),
+    ),
+  );
 }
 
 function asSentences(texts: readonly string[]): string[] {
@@ -30,7 +35,11 @@ function drawingOf(scene: Scene): string[] {
     case 'byNode':
       return clusterSentences(scene);
     case 'closeUp':
-      return [scene.closeUp.headline.text, ...scene.closeUp.spoken, ...visitSentences(speakerOf(scene.language), scene.visits)];
+      return [
+        scene.closeUp.headline.text,
+        ...scene.closeUp.spoken,
+        ...visitSentences(speakerOf(scene.language), scene.visits),
+      ];
     case 'chart':
       return [...describeChart(scene.chart), ...visitSentences(speakerOf(scene.language), scene.visits)];
     case 'empty':
@@ -44,5 +53,7 @@ function noteOf(note: Note, scene: Scene): string {
   const thing = isOfCluster(scene) ? thingsOf(scene).find(({ key }) => key === at) : undefined;
   const heading = moment === 'cause' || moment === 'mended' ? words[moment] : isFault(note) ? words.problem : '';
   const title = thing && moment !== 'beat' && !text.includes(thing.name) ? titleOf(thing) : '';
-  return [...new Set([heading, title, text])].filter((part) => part !== '').join(': ') + (was ? ` (${words.was(was)})` : '');
+  return (
+    [...new Set([heading, title, text])].filter((part) => part !== '').join(': ') + (was ? ` (${words.was(was)})` : '')
+  );
 }

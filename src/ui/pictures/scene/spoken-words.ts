@@ -21,4 +21,4 @@ const es: typeof en = {
   wait: 'espera: tu cambio tarda en hacer efecto',
 };
 
-export const sceneWordsIn: Bilingual<SpokenWords> = { en, es };
+export const sceneWordsIn: Bilingual<typeof en> = { en, es };

@@ -16,7 +16,7 @@ export function sceneAtHop(subject: Omit<Subject, 'entries'>, story: Story, inde
   const hosts = actors.flatMap((actor) => /^([^/]+)(?:\/(?:kubelet|containerd))?$/.exec(actor)?.[1] ?? []);
   const scene = byNodeOf({ ...subject, entries: ['machines', ...hosts.slice(0, 1).map((host) => `machine/${host}`)] });
   const targets = [...actors, ...hosts.map((host) => spelledOut(`node/${host}`))];
-  const [at] = targets.flatMap((target) => placeFor(scene, target)?.key ?? []);
+  const [at] = targets.flatMap((target) => placeFor(scene, target, subject.world)?.key ?? []);
   const text = captionAt(story, index, subject.language);
   return { ...scene, notes: [{ moment: 'beat', health: 'unrevealed', at, text }] };
 }

@@ -47,7 +47,13 @@ function outcomes(
     state === 'present' ? [] : [[key, { inputs: endsAt, atUs: 0 }] as const],
   );
   return momentsOf(all, edits, new Map(ends)).map(({ repair, isDated, isPresent }) =>
-    repair ? `${repair.owner && `${repair.owner}: `}${repair.text.en}` : !isPresent ? 'gone' : isDated ? 'dated' : 'present',
+    repair
+      ? `${repair.owner && `${repair.owner}: `}${repair.text.en}`
+      : !isPresent
+        ? 'gone'
+        : isDated
+          ? 'dated'
+          : 'present',
   );
 }
 

@@ -9,6 +9,7 @@ import { createClusterReader } from '../../../../src/ui/cluster/cluster-view.ts'
 import { describeCluster } from '../../../../src/ui/cluster/describe/describe-cluster.ts';
 import { describeScene } from '../../../../src/ui/pictures/scene/describe-scene.ts';
 import { sceneOf } from '../../../../src/ui/pictures/scene/scene-of.ts';
+import { subjectOf } from '../../../../src/ui/pictures/subject/subject.ts';
 import { textFor } from '../../../../src/ui/tutor/app/text/text.ts';
 import { focusOf } from '../../../../src/ui/tutor/modes/lesson/view/lesson-frame.ts';
 import { taskOf } from '../../../../src/ui/tutor/modes/lesson/view/lesson-view.ts';
@@ -24,7 +25,7 @@ async function open(id: string) {
     () => run.prepared.world,
     () => taskOf(run, run.state.stepIndex),
   );
-  const sceneIn = (isSwitched: boolean) => sceneOf(run.prepared.world, focusOf(run, 'en'), 'en', isSwitched);
+  const sceneIn = (isSwitched: boolean) => sceneOf(subjectOf(run.prepared.world, focusOf(run, 'en'), 'en'), isSwitched);
   const map = () => [false, true].flatMap((isSwitched) => describeScene(sceneIn(isSwitched))).join(' ');
   const typeStep = async () => {
     for (const line of textCommandsAt(lesson, run.state.stepIndex, 'en'))

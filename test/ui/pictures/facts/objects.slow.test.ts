@@ -2,7 +2,13 @@
 import { expect, test } from 'vitest';
 import { boot, enter } from '../../../../src/lessons/start/prepare.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
-import { accessOf, chainOf, objectThingOf, useLinksOf, usesOf } from '../../../../src/ui/pictures/facts/objects/object-of.ts';
+import {
+  accessOf,
+  chainOf,
+  objectThingOf,
+  useLinksOf,
+  usesOf,
+} from '../../../../src/ui/pictures/facts/objects/object-of.ts';
 import { justDeletedPods } from '../../../../src/ui/pictures/facts/pods/ages.ts';
 import { podOf } from '../../../../src/ui/pictures/facts/pods/pod-of.ts';
 import type { Detail, Thing } from '../../../../src/ui/pictures/facts/thing.ts';
@@ -21,7 +27,8 @@ function focusOn(picture: string[], rest: Partial<Focus['lesson']> = {}, isSecre
   return { lesson: { track: 'tour', mode: 'fix', picture, goals: {}, ...rest }, isSecret, goals: {} };
 }
 
-const rowOf = ({ name, value, word }: Detail) => [value ? `${name}=${value}` : name, word && `(${word})`].filter(Boolean).join(' ');
+const rowOf = ({ name, value, word }: Detail) =>
+  [value ? `${name}=${value}` : name, word && `(${word})`].filter(Boolean).join(' ');
 const lineOf = ({ details, isMissing, name, word }: Thing) =>
   [`${name}${isMissing ? '?' : ''}${word && `: ${word}`}`, ...details.map(rowOf)].join('; ');
 
@@ -33,9 +40,12 @@ async function open(cluster = 'single') {
   };
   const pods = (focus?: Focus) =>
     [...all(world, 'Pod', 'default'), ...justDeletedPods(world)].map((pod) => podOf(subject(focus), pod));
-  const things = (targets: readonly string[], focus?: Focus) => targets.map((target) => objectThingOf(subject(focus), target));
+  const things = (targets: readonly string[], focus?: Focus) =>
+    targets.map((target) => objectThingOf(subject(focus), target));
   const linksBetween = (drawn: readonly Thing[], focus?: Focus) =>
-    useLinksOf(subject(focus), drawn).map(({ from, health, to }) => `${from.split('/').at(-1)} ${health} ${to.split('/').at(-1)}`);
+    useLinksOf(subject(focus), drawn).map(
+      ({ from, health, to }) => `${from.split('/').at(-1)} ${health} ${to.split('/').at(-1)}`,
+    );
   return {
     world,
     subject,
@@ -48,7 +58,8 @@ async function open(cluster = 'single') {
       world.advance(15 * SECOND);
     },
     line: (target: string, focus?: Focus) => lineOf(objectThingOf(subject(focus), target)),
-    links: (targets: readonly string[], focus?: Focus) => linksBetween([...things(targets, focus), ...pods(focus)], focus),
+    links: (targets: readonly string[], focus?: Focus) =>
+      linksBetween([...things(targets, focus), ...pods(focus)], focus),
     inPod: (name: string, kind: Detail['kind']) =>
       pods()
         .find((pod) => pod.name === name)
@@ -66,7 +77,11 @@ test('a value is in its ConfigMap, and in each pod as its container has it', asy
   await run(
     busybox('env', 'envFrom: [{ prefix: A_, configMapRef: { name: today } }]'),
     busybox('own', 'envFrom: [{ configMapRef: { name: today } }], env: [{ name: SPECIAL, value: soup }]'),
-    busybox('file', 'volumeMounts: [{ name: v, mountPath: /day }, { name: v, mountPath: /one, subPath: SPECIAL }]', mounted),
+    busybox(
+      'file',
+      'volumeMounts: [{ name: v, mountPath: /day }, { name: v, mountPath: /one, subPath: SPECIAL }]',
+      mounted,
+    ),
   );
   expect(links([today])).toEqual(['today good env', 'today good file']);
   expect(inPod('own', 'value')).toEqual([]);
@@ -91,7 +106,8 @@ test('a value is in its ConfigMap, and in each pod as its container has it', asy
 test('a Secret has only keys, and a link only to a pod that has its values', async () => {
   const { inPod, line, links, pods, run, things, type } = await open();
   const db = 'secret/default/db';
-  const user = (name: string) => busybox(name, 'envFrom: [{ configMapRef: { name: plain } }, { secretRef: { name: db } }]');
+  const user = (name: string) =>
+    busybox(name, 'envFrom: [{ configMapRef: { name: plain } }, { secretRef: { name: db } }]');
   await run(
     'kubectl create secret generic db --from-literal=KEY=espresso',
     'kubectl create configmap plain --from-literal=KEY=public',
@@ -100,7 +116,11 @@ test('a Secret has only keys, and a link only to a pod that has its values', asy
   expect([line(db), links([db])]).toEqual(['db: no pod uses it; KEY', []]);
   await run(user('app'));
   await type(`kubectl exec app -- sh -c 'echo $KEY > /tmp/key'`);
-  expect([inPod('app', 'value'), inPod('app', 'file'), links([db])]).toEqual([['KEY (current)'], ['/tmp/key'], ['db good app']]);
+  expect([inPod('app', 'value'), inPod('app', 'file'), links([db])]).toEqual([
+    ['KEY (current)'],
+    ['/tmp/key'],
+    ['db good app'],
+  ]);
   const drawn = () => JSON.stringify([pods(), things([db, 'configmap/default/plain'])]);
   expect(drawn()).not.toMatch(/espresso|ZXNwcmVzc28/);
   await type(`kubectl patch secret db -p '{"stringData":{"KEY":"latte"}}'`);
@@ -120,7 +140,11 @@ test('the files on a volume outlive a pod, and its own files go with it', async 
   );
   expect(line(claim)).toBe('orders: 1Gi Pending');
   await run(
-    busybox('app', 'volumeMounts: [{ name: v, mountPath: /data }]', 'volumes: [{ name: v, persistentVolumeClaim: { claimName: orders } }],'),
+    busybox(
+      'app',
+      'volumeMounts: [{ name: v, mountPath: /data }]',
+      'volumes: [{ name: v, persistentVolumeClaim: { claimName: orders } }],',
+    ),
   );
   await run(`kubectl exec app -- sh -c 'echo 2 teas | tee /data/a /tmp/a /tmp/b'`);
   const [, volume = '', ...more] = chainOf(subject(), claim);
@@ -139,25 +163,40 @@ test('the files on a volume outlive a pod, and its own files go with it', async 
 
 test('a claim that is not bound leads to the volume that it is meant for, without a link', async () => {
   const { line, links, run, subject } = await open();
-  const data = (kind: string, spec: string) => create(`{ apiVersion: v1, kind: ${kind}, metadata: { name: data }, spec: { ${spec} } }`);
+  const data = (kind: string, spec: string) =>
+    create(`{ apiVersion: v1, kind: ${kind}, metadata: { name: data }, spec: { ${spec} } }`);
   await run(
     data('PersistentVolume', 'accessModes: [ReadWriteOnce], capacity: { storage: 1Gi }, hostPath: { path: /data }'),
     data('PersistentVolumeClaim', 'accessModes: [ReadWriteMany], resources: { requests: { storage: 2Gi } }'),
   );
   const chain = chainOf(subject(), 'persistentvolumeclaim/default/data');
-  expect([chain.map((target) => line(target)), links(chain)]).toEqual([['data: 2Gi Pending', 'data: 1Gi Available'], []]);
+  expect([chain.map((target) => line(target)), links(chain)]).toEqual([
+    ['data: 2Gi Pending', 'data: 1Gi Available'],
+    [],
+  ]);
 });
 
 test('a permission needs a binding, a role and a rule', async () => {
   const { linksBetween, subject, type } = await open();
-  const predicate = { kind: 'canI', as: 'ines', verb: 'get', resource: 'pods/log', namespace: 'default', allowed: true } as const;
-  const asking = (isSecret = false) => focusOn(['access'], { goals: { may: { predicate, stableForSeconds: 0 } } }, isSecret);
+  const predicate = {
+    kind: 'canI',
+    as: 'ines',
+    verb: 'get',
+    resource: 'pods/log',
+    namespace: 'default',
+    allowed: true,
+  } as const;
+  const asking = (isSecret = false) =>
+    focusOn(['access'], { goals: { may: { predicate, stableForSeconds: 0 } } }, isSecret);
   const drawn = (focus?: Focus) => {
     const things = accessOf(subject(focus)).flat();
     return [things.map(lineOf).join(' | '), ...linksBetween(things, focus)];
   };
   expect(drawn()).toEqual(['']);
-  expect(drawn(asking())).toEqual(['ines: Forbidden; get=pods/log | RoleBinding?: does not exist', 'ines broken (ines)']);
+  expect(drawn(asking())).toEqual([
+    'ines: Forbidden; get=pods/log | RoleBinding?: does not exist',
+    'ines broken (ines)',
+  ]);
   await type('kubectl create rolebinding hers --role=reader --user=ines');
   expect(drawn(asking(true))).toEqual(['ines: Forbidden | RBAC']);
   expect(drawn(asking()).slice(1)).toEqual(['ines good hers', 'hers broken reader']);

@@ -1,6 +1,22 @@
 /** Says either arrangement in the order of reading: the visitors, the things, the links between them, and what the last command has lit. */
-import { type Component, isFault, type Link, type Pod, type Thing, type Visit, type Visitor } from '../../facts/thing.ts';
-import { type ByNodeScene, type ClusterScene, type Group, type Tier, thingsOf, thingsOfGroup, visitorsOf } from '../cluster-scene.ts';
+import {
+  type Component,
+  isFault,
+  type Link,
+  type Pod,
+  type Thing,
+  type Visit,
+  type Visitor,
+} from '../../facts/thing.ts';
+import {
+  type ByNodeScene,
+  type ClusterScene,
+  type Group,
+  type Tier,
+  thingsOf,
+  thingsOfGroup,
+  visitorsOf,
+} from '../cluster-scene.ts';
 import {
   detailsOf,
   groupedBy,
@@ -24,7 +40,9 @@ export function clusterSentences(scene: ClusterScene): string[] {
   const things = new Map(thingsOf(scene).map((thing) => [thing.key, thing]));
   return [
     ...visitorsOf(scene).flatMap((visitor) => visitorSentences(speaker, visitor)),
-    ...(scene.kind === 'byNode' ? byNodeSentences(speaker, scene) : scene.groups.flatMap((group) => groupSentences(speaker, group))),
+    ...(scene.kind === 'byNode'
+      ? byNodeSentences(speaker, scene)
+      : scene.groups.flatMap((group) => groupSentences(speaker, group))),
     ...linkSentences(speaker, scene.links, things),
     ...attentionSentences(speaker, scene, things),
   ];
@@ -35,13 +53,19 @@ function visitorSentences(speaker: Speaker, visitor: Visitor): string[] {
   const { answer, name, request, visits, word } = visitor;
   const page = answer && words.quoted(answer);
   const calling = request === '' ? name : words.calls(name, request);
-  if (visits.length === 0) return [marked(speaker, visitor, [calling, [word, page].filter(Boolean).join(', ')].filter(Boolean).join(': '))];
-  const revisions = visits.slice(-recentVisits).flatMap(({ revision }) => (revision?.hue === undefined ? [] : revision.number));
+  if (visits.length === 0)
+    return [marked(speaker, visitor, [calling, [word, page].filter(Boolean).join(', ')].filter(Boolean).join(': '))];
+  const revisions = visits
+    .slice(-recentVisits)
+    .flatMap(({ revision }) => (revision?.hue === undefined ? [] : revision.number));
   const numbers = [...new Set(revisions)].sort((a, b) => a - b).map(words.revision);
   const isFailing = isFault(visitor) && word !== '';
   return [
     calling,
-    ...visitSentences(speaker, visits.map(({ outcome }) => outcome)),
+    ...visitSentences(
+      speaker,
+      visits.map(({ outcome }) => outcome),
+    ),
     ...(isFailing ? [`${name}: ${word}`] : []),
     // Of several revisions, each request may get another page.
     ...(numbers.length > 0 ? [words.answersFrom(listOf(speaker, numbers))] : []),
@@ -50,19 +74,30 @@ function visitorSentences(speaker: Speaker, visitor: Visitor): string[] {
 }
 
 /** @param outcomes  oldest first */
-export function visitSentences(speaker: Speaker, outcomes: readonly Visit['outcome'][]): string[] {
+export function visitSentences(speaker: Speaker, outcomes: readonly (Visit['outcome'] | 'ok')[]): string[] {
   const { words } = speaker;
   if (outcomes.length === 0) return [];
   if (outcomes.at(-1) === 'silent') return [words.sendsNothing];
   const recent = outcomes.slice(-recentVisits);
-  const problems = [...(recent.includes('failed') ? [words.requestsFail] : []), ...(recent.includes('slow') ? [words.requestsSlow] : [])];
-  return problems.length > 0 ? problems.map((problem) => marked(speaker, { health: 'broken' }, problem)) : [words.requestsAnswered];
+  const problems = [
+    ...(recent.includes('failed') ? [words.requestsFail] : []),
+    ...(recent.includes('slow') ? [words.requestsSlow] : []),
+  ];
+  return problems.length > 0
+    ? problems.map((problem) => marked(speaker, { health: 'broken' }, problem))
+    : [words.requestsAnswered];
 }
 
 function groupSentences(speaker: Speaker, group: Group): string[] {
   const { entrance, frame, tiers } = group;
-  const inner = new Set(tiers.flatMap(({ owners }) => owners.flatMap((owner) => [...owner.owners, ...[owner, ...owner.owners].flatMap(({ pods }) => pods.listed)])));
-  const held = thingsOfGroup(group).filter((thing) => thing !== frame && thing.shape !== 'visitor' && !thing.isMissing && !inner.has(thing));
+  const inner = new Set<Thing>(
+    tiers.flatMap(({ owners }) =>
+      owners.flatMap((owner) => [...owner.owners, ...[owner, ...owner.owners].flatMap(({ pods }) => pods.listed)]),
+    ),
+  );
+  const held = thingsOfGroup(group).filter(
+    (thing) => thing !== frame && thing.shape !== 'visitor' && !thing.isMissing && !inner.has(thing),
+  );
   return [
     ...(frame ? sentencesOf(speaker, frame) : []),
     ...(frame && held.length > 0 ? [speaker.words.holds(titleOf(frame), listOf(speaker, held.map(titleOf)))] : []),
@@ -75,7 +110,9 @@ function tierSentences(speaker: Speaker, { chains, owners, pods, services, sourc
   const guarded = [...owners, ...pods.listed];
   return [
     ...services.flatMap((thing) => sentencesOf(speaker, thing)),
-    ...(wall && !wall.isMissing && guarded.length > 0 ? [speaker.words.guards(titleOf(wall), titlesOf(speaker, guarded))] : []),
+    ...(wall && !wall.isMissing && guarded.length > 0
+      ? [speaker.words.guards(titleOf(wall), titlesOf(speaker, guarded))]
+      : []),
     ...[wall ?? [], sources].flat().flatMap((thing) => sentencesOf(speaker, thing)),
     ...owners.flatMap((owner) => ownerSentences(speaker, owner)),
     ...podsIn(speaker, '', pods),
@@ -89,9 +126,18 @@ function byNodeSentences(speaker: Speaker, scene: ByNodeScene): string[] {
   const { dns, entrances, isClosed, nodes, objects, plane, proxy } = scene;
   const nameOf = ({ group, name }: Pod) => `${group} ${name}`.trim();
   const pods = [...nodes.flatMap((node) => node.pods.listed), ...plane.waiting.listed];
-  const parts = isClosed ? [] : nodes.flatMap((node) => node.parts.map((part) => ({ ...part, name: node.name, kind: part.name })));
+  const parts = isClosed
+    ? []
+    : nodes.flatMap((node) => node.parts.map((part) => ({ ...part, name: node.name, kind: part.name })));
   const components = isClosed ? [] : [plane.apiServer, plane.etcd, plane.scheduler, plane.controllers];
-  const onHosts = (what: string) => (hosts: readonly Thing[]) => words.on(what, listOf(speaker, hosts.map(({ name }) => name)));
+  const onHosts = (what: string) => (hosts: readonly Thing[]) =>
+    words.on(
+      what,
+      listOf(
+        speaker,
+        hosts.map(({ name }) => name),
+      ),
+    );
   return [
     ...[entrances.flat(), proxy ?? [], dns ?? []].flat().flatMap((thing) => sentencesOf(speaker, thing)),
     ...statesOf(speaker, nodes),
@@ -100,7 +146,9 @@ function byNodeSentences(speaker: Speaker, scene: ByNodeScene): string[] {
     ...podsIn(speaker, words.withoutNode, plane.waiting, nameOf),
     ...(plane.missingCount > 0 ? [`${words.pods(plane.missingCount)} ${words.lifecycles.wanted}`] : []),
     ...detailsOf(speaker, pods),
-    ...groupedBy(parts.filter(hasWord), ({ kind }) => kind).flatMap((alike) => statesOf(speaker, alike, onHosts(alike[0].kind))),
+    ...groupedBy(parts.filter(hasWord), ({ kind }) => kind).flatMap((alike) =>
+      statesOf(speaker, alike, onHosts(alike[0].kind)),
+    ),
     ...statesOf(speaker, plane.machines, onHosts(words.controlPlane)),
     ...statesOf(speaker, components.filter(hasWord)),
     ...detailsOf(speaker, components),
@@ -114,10 +162,17 @@ function hasWord({ isMissing, word }: Thing): boolean {
   return word !== '' || isMissing === true;
 }
 
-function copySentences(speaker: Speaker, { copies, name }: Component, title: (copies: readonly Thing[]) => string): string[] {
+function copySentences(
+  speaker: Speaker,
+  { copies, name }: Component,
+  title: (copies: readonly Thing[]) => string,
+): string[] {
   if (copies.length < 2) return [];
   const leaders = copies.filter(({ isLeader }) => isLeader);
-  return [...statesOf(speaker, copies.filter(isFault), title), ...leaders.map((copy) => speaker.words.leader(name, copy.name))];
+  return [
+    ...statesOf(speaker, copies.filter(isFault), title),
+    ...leaders.map((copy) => speaker.words.leader(name, copy.name)),
+  ];
 }
 
 /** The links from one thing share a sentence, and so do those from several pods to the same things. */
@@ -130,28 +185,57 @@ function linkSentences(speaker: Speaker, links: readonly Link[], things: Readonl
   const stateOf = ({ health, kind, word }: Link) => `${kind} ${health === 'broken'} ${word}`;
   const fans = groupedBy(ended, ({ from, link }) => `${from.key} ${stateOf(link)}`).map((alike) => ({
     ...alike[0],
-    to: titlesOf(speaker, alike.map(({ to }) => to)),
+    to: titlesOf(
+      speaker,
+      alike.map(({ to }) => to),
+    ),
   }));
-  return groupedBy(fans, ({ from, link, to }) => `${from.shape === 'pod' ? '' : from.key} ${stateOf(link)} ${to}`).flatMap((alike) => {
+  return groupedBy(
+    fans,
+    ({ from, link, to }) => `${from.shape === 'pod' ? '' : from.key} ${stateOf(link)} ${to}`,
+  ).flatMap((alike) => {
     const [{ from, link, to }] = alike;
     const titles = alike.map((each) => titleOf(each.from));
-    if (link.kind === 'network') return marked(speaker, link, `${words.between(listOf(speaker, titles), to)}: ${link.word}`);
+    if (link.kind === 'network')
+      return marked(speaker, link, `${words.between(listOf(speaker, titles), to)}: ${link.word}`);
     const isBroken = link.health === 'broken';
     const sentenceFrom = (title: string) => {
       if (link.kind === 'traffic') return (isBroken ? words.doesNotReach : words.leadsTo)(title, to);
       return isBroken ? words.lacks(title, to) : `${title} ${words.uses[from.shape] ?? words.refersTo} ${to}`;
     };
-    const title = titles.length > 1 ? words.eachOf(titlesOf(speaker, alike.map((each) => each.from))) : titles.join('');
-    return marked(speaker, isBroken ? link : { health: 'good' }, `${sentenceFrom(title)}${link.word && ` (${link.word})`}`);
+    const title =
+      titles.length > 1
+        ? words.eachOf(
+            titlesOf(
+              speaker,
+              alike.map((each) => each.from),
+            ),
+          )
+        : titles.join('');
+    return marked(
+      speaker,
+      isBroken ? link : { health: 'good' },
+      `${sentenceFrom(title)}${link.word && ` (${link.word})`}`,
+    );
   });
 }
 
 /** A command's own output has named what it has read, so that is said only if it is a choice among the things. */
-function attentionSentences(speaker: Speaker, { attention }: ClusterScene, things: ReadonlyMap<string, Thing>): string[] {
+function attentionSentences(
+  speaker: Speaker,
+  { attention }: ClusterScene,
+  things: ReadonlyMap<string, Thing>,
+): string[] {
   const lit = attention.read.flatMap((key) => things.get(key) ?? []).filter(({ key }) => key !== 'kubectl');
   const isChoice = [...things.values()].some(
-    (thing) => !thing.isMissing && !lit.includes(thing) && lit.some(({ kind, shape }) => shape === thing.shape && kind === thing.kind),
+    (thing) =>
+      !thing.isMissing &&
+      !lit.includes(thing) &&
+      lit.some(({ kind, shape }) => shape === thing.shape && kind === thing.kind),
   );
   const isSaid = lit.length > 0 && (isChoice || attention.caption !== '');
-  return [...(attention.caption === '' ? [] : [attention.caption]), ...(isSaid ? [speaker.words.lit(titlesOf(speaker, lit))] : [])];
+  return [
+    ...(attention.caption === '' ? [] : [attention.caption]),
+    ...(isSaid ? [speaker.words.lit(titlesOf(speaker, lit))] : []),
+  ];
 }

@@ -1,6 +1,15 @@
 /** Says things: their names, their states, their details and their pods. Things that are alike share one sentence. */
 import type { Language } from '../../../../sim/lib/language.ts';
-import { type Detail, type DetailKind, isFault, type Owner, type Pod, type Pods, type State, type Thing } from '../../facts/thing.ts';
+import {
+  type Detail,
+  type DetailKind,
+  isFault,
+  type Owner,
+  type Pod,
+  type Pods,
+  type State,
+  type Thing,
+} from '../../facts/thing.ts';
 import { sceneWordsIn } from '../spoken-words.ts';
 import { type DescriptionWords, descriptionWordsIn } from './words.ts';
 
@@ -14,7 +23,11 @@ export interface Speaker {
 /** More pods or things than this are counted. */
 const mostNamed = 6;
 
-export function speakerOf(language: Language, askedDetails: readonly DetailKind[] = [], furtherDetails: readonly DetailKind[] = []): Speaker {
+export function speakerOf(
+  language: Language,
+  askedDetails: readonly DetailKind[] = [],
+  furtherDetails: readonly DetailKind[] = [],
+): Speaker {
   return { language, words: descriptionWordsIn[language], askedDetails, furtherDetails };
 }
 
@@ -30,7 +43,8 @@ export function groupedBy<Item>(items: readonly Item[], keyOf: (item: Item) => s
 }
 
 export function listOf({ words }: Speaker, names: readonly string[]): string {
-  const said = names.length > mostNamed ? [...names.slice(0, mostNamed - 1), words.more(names.length - mostNamed + 1)] : names;
+  const said =
+    names.length > mostNamed ? [...names.slice(0, mostNamed - 1), words.more(names.length - mostNamed + 1)] : names;
   return said.length < 2 ? said.join('') : `${said.slice(0, -1).join(', ')} ${words.and} ${said.at(-1)}`;
 }
 
@@ -45,11 +59,20 @@ export function titleOf({ kind, name, shape }: Thing): string {
 /** `pods bv8tx and qnmks`, `Service web and node-1` */
 export function titlesOf(speaker: Speaker, things: readonly Thing[]): string {
   if (things.length < 2 || things.some(({ shape }) => shape !== 'pod')) return listOf(speaker, things.map(titleOf));
-  return things.length > mostNamed ? speaker.words.pods(things.length) : `pods ${listOf(speaker, things.map(({ name }) => name))}`;
+  return things.length > mostNamed
+    ? speaker.words.pods(things.length)
+    : `pods ${listOf(
+        speaker,
+        things.map(({ name }) => name),
+      )}`;
 }
 
 /** @param title  in the place of their names */
-export function statesOf(speaker: Speaker, things: readonly Thing[], title = (alike: readonly Thing[]) => titlesOf(speaker, alike)): string[] {
+export function statesOf(
+  speaker: Speaker,
+  things: readonly Thing[],
+  title = (alike: readonly Thing[]) => titlesOf(speaker, alike),
+): string[] {
   const wordOf = ({ isMissing, word }: Thing) => word || (isMissing ? speaker.words.missing : '');
   return groupedBy(things, (thing) => `${isFault(thing)} ${wordOf(thing)}`).map((alike) =>
     marked(speaker, alike[0], [title(alike), wordOf(alike[0])].filter(Boolean).join(': ')),
@@ -64,14 +87,23 @@ export function sentencesOf(speaker: Speaker, thing: Thing, title = titleOf(thin
 }
 
 /** The details that only fill spare room in a pod or a box, such as an address, change too often to be read out. */
-export function detailsOf(speaker: Speaker, things: readonly Thing[], title = (alike: readonly Thing[]) => titlesOf(speaker, alike)): string[] {
+export function detailsOf(
+  speaker: Speaker,
+  things: readonly Thing[],
+  title = (alike: readonly Thing[]) => titlesOf(speaker, alike),
+): string[] {
   const { askedDetails, furtherDetails } = speaker;
   const isSaid = ({ shape }: Thing, { health, kind }: Detail) =>
     askedDetails.includes(kind) ||
     (furtherDetails.includes(kind) &&
-      (!/^(node|owner|pod|service)$/.test(shape) || /^(file|mount|remark|selector|value)$/.test(kind) || (health === 'broken' && kind === 'probe')));
+      (!/^(node|owner|pod|service)$/.test(shape) ||
+        /^(file|mount|remark|selector|value)$/.test(kind) ||
+        (health === 'broken' && kind === 'probe')));
   const rows = things.flatMap((thing) =>
-    groupedBy(thing.details.filter((detail) => isSaid(thing, detail)), ({ kind }) => kind).map((details) => ({
+    groupedBy(
+      thing.details.filter((detail) => isSaid(thing, detail)),
+      ({ kind }) => kind,
+    ).map((details) => ({
       thing,
       health: details.map(({ health = 'unrevealed' }) => ({ health })).find(isFault)?.health ?? 'unrevealed',
       text: details.map((detail) => textOf(speaker, detail)).join('; '),
@@ -127,7 +159,13 @@ export function podsIn(speaker: Speaker, box: string, pods: Pods, nameOf = (pod:
   const counted = pods.counts.filter((count) => !isNamed(count));
   return [
     ...groupedBy(named, (pod) => `${isFault(pod)} ${wordOf(pod)}`).map((alike) =>
-      marked(speaker, alike[0], box === '' ? `${titlesOf(speaker, alike)}: ${wordOf(alike[0])}` : inBox(`${titlesOf(speaker, alike)} ${wordOf(alike[0])}`)),
+      marked(
+        speaker,
+        alike[0],
+        box === ''
+          ? `${titlesOf(speaker, alike)}: ${wordOf(alike[0])}`
+          : inBox(`${titlesOf(speaker, alike)} ${wordOf(alike[0])}`),
+      ),
     ),
     ...counted.map((count) => {
       const sample = pods.listed.find(({ lifecycle }) => lifecycle === count.lifecycle);
@@ -142,8 +180,11 @@ export function ownerSentences(speaker: Speaker, owner: Owner): string[] {
   const title = titleOf(owner);
   const boxOf = (inner: Owner) => {
     const { revision } = inner;
-    if (inner.kind !== 'ReplicaSet' || !revision) return inner.kind === 'ReplicaSet' && owner.owners.length === 1 ? title : titleOf(inner);
-    return owner.owners.length === 1 ? title : `${title}, ${words.revision(revision.number)}${revision.tag && ` (${revision.tag})`}`;
+    if (inner.kind !== 'ReplicaSet' || !revision)
+      return inner.kind === 'ReplicaSet' && owner.owners.length === 1 ? title : titleOf(inner);
+    return owner.owners.length === 1
+      ? title
+      : `${title}, ${words.revision(revision.number)}${revision.tag && ` (${revision.tag})`}`;
   };
   const pods = [...owner.owners, owner].flatMap((each) => each.pods.listed);
   // Its pods say what is wrong with it, and have the containers that it asks for.

@@ -4,26 +4,26 @@ import type { Lifecycle, Shape } from '../../facts/thing.ts';
 
 /** For pods that have no word of their own. */
 const lifecycles: Readonly<Record<Lifecycle, string>> = {
-    done: 'finished',
-    failing: 'failing',
-    gone: 'gone',
-    leaving: 'Terminating',
-    ready: 'Ready',
-    starting: 'starting',
-    unready: 'not Ready',
-    waiting: 'Pending',
-    wanted: 'not created',
-  };
+  done: 'finished',
+  failing: 'failing',
+  gone: 'gone',
+  leaving: 'Terminating',
+  ready: 'Ready',
+  starting: 'starting',
+  unready: 'not Ready',
+  waiting: 'Pending',
+  wanted: 'not created',
+};
 
 /** The verb of a link of kind `use`, by the shape at its beginning. */
 const uses: Readonly<Partial<Record<Shape, string>>> = {
-    binding: 'grants',
-    claim: 'leads to',
-    file: 'describes',
-    pod: 'uses',
-    setting: 'is used by',
-    user: 'is named in',
-  };
+  binding: 'grants',
+  claim: 'leads to',
+  file: 'describes',
+  pod: 'uses',
+  setting: 'is used by',
+  user: 'is named in',
+};
 
 const en = {
   and: 'and',

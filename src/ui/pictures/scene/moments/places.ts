@@ -50,16 +50,21 @@ function isAffected(world: World, { key, shape }: Thing, target: string): boolea
   if (referencesOf(pod ? 'Pod' : object.kind, pod ?? object, namespace).includes(target)) return true;
   const { kind, name, namespace: home } = partsOfTarget(target);
   if (!pod || home !== namespace) return false;
-  const picks = (selector: Parameters<typeof selectorOf>[0]) => matchesSelector(selectorOf(selector), pod.metadata?.labels);
+  const picks = (selector: Parameters<typeof selectorOf>[0]) =>
+    matchesSelector(selectorOf(selector), pod.metadata?.labels);
   switch (kind) {
     case 'pod':
       return podsOfEntry(world, key).some(({ metadata }) => metadata.name === name);
     case 'replicaset':
       return named(all(world, 'ReplicaSet', object.metadata.uid ?? '-'), name) !== undefined;
     case 'networkpolicy':
-      return all(world, 'NetworkPolicy', home).some(({ metadata, spec }) => metadata.name === name && picks(spec.podSelector ?? {}));
+      return all(world, 'NetworkPolicy', home).some(
+        ({ metadata, spec }) => metadata.name === name && picks(spec.podSelector ?? {}),
+      );
     case 'poddisruptionbudget':
-      return all(world, 'PodDisruptionBudget', home).some(({ metadata, spec }) => metadata.name === name && picks(spec?.selector));
+      return all(world, 'PodDisruptionBudget', home).some(
+        ({ metadata, spec }) => metadata.name === name && picks(spec?.selector),
+      );
     case 'horizontalpodautoscaler':
       return referencesOf('HorizontalPodAutoscaler', objectNamed(state, target), home).includes(key);
     default:

@@ -100,9 +100,7 @@ function noteOfCause(placeOf: PlaceOf, { at = '', isDated, repair, words }: Mome
 }
 
 function noteOfRepair(placeOf: PlaceOf, { at: cause, words }: Moment, repair: Repair, language: Language): Note {
-  const [own, ofCause] = [repair.at, cause].map((target) =>
-    target === undefined ? undefined : placeOf(target),
-  );
+  const [own, ofCause] = [repair.at, cause].map((target) => (target === undefined ? undefined : placeOf(target)));
   const isAtCause = repair.at !== undefined && cause !== undefined && isPartOf(repair.at, cause);
   // A repair on a machine without a box falls back to the API server's box. The box of the cause is then the better place.
   const isStandIn = own?.key === 'kube-apiserver' && !own.isExact;

@@ -58,7 +58,7 @@ export function sceneOfFailure(
       ...withFailingHeadline(scene, text),
       notes: [...(failure.firstLoss ? [mark] : []), ...scene.notes.filter(isFault)],
     };
-  const notes = [{ ...mark, at: object && placeFor(scene, targetOf(object))?.key }, ...scene.notes];
+  const notes = [{ ...mark, at: object && placeFor(scene, targetOf(object), world)?.key }, ...scene.notes];
   return { ...(isOfCluster(scene) ? withoutAnsweredRequests(scene) : scene), notes };
 }
 

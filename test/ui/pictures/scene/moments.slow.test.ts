@@ -9,6 +9,7 @@ import { enter, prepare } from '../../../../src/lessons/start/prepare.ts';
 import type { World } from '../../../../src/sim/cluster/world.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { sceneOf } from '../../../../src/ui/pictures/scene/scene-of.ts';
+import { subjectOf } from '../../../../src/ui/pictures/subject/subject.ts';
 import { focusOf } from '../../../../src/ui/tutor/modes/lesson/view/lesson-frame.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 
@@ -43,8 +44,8 @@ async function waitFor(run: LessonPlay, isDone = () => run.isSolved()): Promise<
   expect(isDone()).toBe(true);
 }
 
-function sceneAt(run: LessonPlay, world = run.prepared.world) {
-  return sceneOf(world, focusOf(run, 'en'), 'en');
+function sceneAt(run: LessonPlay, world = run.prepared.world, isSwitched = false) {
+  return sceneOf(subjectOf(world, focusOf(run, 'en'), 'en'), isSwitched);
 }
 
 function notesOf(run: LessonPlay, world?: World): string[] {
@@ -64,8 +65,8 @@ test('the cause follows the solution, and the repair takes its place and stays, 
   await waitFor(run);
   expect(sceneAt(run)).toMatchObject({
     notes: [{ moment: 'mended', at: 'service/default/web', was: 'no pod has the label app=wbe' }],
-    paths: [{ tiers: [{ wire: 'mended' }] }],
   });
+  expect(sceneAt(run, world, true)).toMatchObject({ kind: 'byNode', notes: [{ at: 'service/default/web' }] });
   await type(run, 'kubectl label service web team=shop');
   expect(notesOf(run)).toEqual([MENDED]);
   expect(notesOf(run, world.fork(now))).toEqual([CAUSE]);
@@ -106,7 +107,7 @@ test('of two causes, each is mended by its own change, also by another one than 
   await type(run, `kubectl patch quota fair-share -n shop -p '{"spec":{"hard":{"pods":"12"}}}'`);
   await waitFor(run);
   expect(notesOf(run)).toEqual(['mended: pods 5 → 12', 'mended: --policy-config-file removed']);
-  expect(JSON.stringify(sceneAt(run))).not.toContain('failing');
+  expect(JSON.stringify(sceneAt(run))).not.toContain('broken');
 }, 60_000);
 
 test('what the learner has built loses its tick when it is deleted', async () => {
@@ -118,3 +119,28 @@ test('what the learner has built loses its tick when it is deleted', async () =>
   await type(run, 'kubectl delete pod web');
   expect(notesOf(run)).toEqual([]);
 }, 60_000);
+
+test('a mark turns to the past once a change may have made it false, and a fix that needs time says to wait', async () => {
+  const textsOf = (run: LessonPlay) => sceneAt(run).notes.map(({ health, text }) => `${health}: ${text}`);
+  const open = async (id: string) => {
+    const lesson = lessons.find((each) => each.id === id)!;
+    const run = await atTheTask(lesson, (await prepare(lesson)).world);
+    run.peek();
+    return run;
+  };
+  const scaler = await open('no-new-node');
+  expect(textsOf(scaler)).toContain('broken: adds only 8 GB nodes; render needs 12');
+  const flag = '[{"op":"add","path":"/spec/template/spec/containers/0/command/-","value":"--nodes=0:1:large"}]';
+  await type(scaler, `kubectl patch deployment cluster-autoscaler -n kube-system --type=json -p '${flag}'`);
+  expect(notesOf(scaler)).toEqual([]);
+  expect(textsOf(scaler)).toContain('unrevealed: before your change: adds only 8 GB nodes; render needs 12');
+
+  const record = await open('stale-record');
+  const owner = 'heritage=external-dns,external-dns/owner=east,external-dns/resource=service/default/museum';
+  await type(record, `cloud dns set TXT a-museum.example.org '"${owner}"'`);
+  await record.lookAhead(() => true);
+  expect(textsOf(record).join()).not.toContain('west');
+  expect(textsOf(record)).toContain('working: wait: your change needs time to work');
+  await waitFor(record);
+  expect(textsOf(record).join()).not.toContain('wait');
+});
