@@ -13,17 +13,17 @@ world:
   cluster: small
   manifests: [cache.yaml]
   files: [crash.sh]
-picture: [pod/web]
+picture: [nodes, pod/cache, pod/web, containers]
 premises:
   cache: { exists: pod/cache }
   web: { exists: pod/web }
   restarted: { like: { target: pod/web, has: { status: { containerStatuses: [{ restartCount: { $atLeast: 1 } }] } } } }
   gone: { objects: { kind: pods, where: { metadata: { name: web } }, count: 0 } }
 steps:
-  - { id: cluster, picture: [machines] }
-  - { id: pod, premise: cache, picture: [pod/cache] }
+  - { id: cluster, picture: [nodes] }
+  - { id: pod, premise: cache, picture: [nodes, pod/cache, containers] }
   - id: run
-    picture: [pod/web]
+    picture: [nodes, pod/cache, pod/web, containers]
     goals: [running]
     solution: ["kubectl run web --image=nginx:1.27"]
     decoys: [["kubectl run web --image=redis:7"], ["kubectl run site --image=nginx:1.27"]]

@@ -17,7 +17,7 @@ world:
   cluster: single
   manifests: [pods.yaml]
   files: [crash.sh]
-picture: [pod/web]
+picture: [nodes, pod/web, containers]
 premises:
   web: { exists: pod/web }
 steps:
@@ -31,7 +31,7 @@ steps:
   - { id: predict, premise: page, ask: { options: [mine, original, error], answer: original, observeAt: restart, shownBy: ["Welcome to nginx"] } }
   - { id: restart, premise: web }
   - id: database
-    picture: [pod/db]
+    picture: [nodes, pod/web, pod/db, containers]
     goals: [database]
     marks: { at: pod/db, en: POSTGRES_PASSWORD is not set, es: falta POSTGRES_PASSWORD }
   - { id: debrief }

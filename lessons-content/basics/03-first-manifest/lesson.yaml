@@ -16,14 +16,14 @@ needs:
 world:
   cluster: single
   files: [cache.yaml, menu.yaml]
-picture: [pod/cache]
+picture: [file/cache.yaml, pod/cache, containers]
 premises:
   stuck: { like: { target: pod/menu, has: { status: { phase: Pending } } } }
 steps:
   - { id: read }
   - { id: apply }
   - id: write
-    picture: [pod/web]
+    picture: [file/web.yaml, pod/web, containers]
     goals: [written]
     solution:
       - |-
@@ -42,7 +42,7 @@ steps:
       - ["echo 'image: nginx:1.27' > web.yaml", "kubectl run web --image=nginx:1.27"]
       - ["kubectl run web --image=nginx:1.27 --dry-run=client -o yaml > web.yaml"]
   - { id: fields }
-  - { id: sam, picture: [pod/menu] }
+  - { id: sam, picture: [file/menu.yaml, pod/menu, containers] }
   - id: fix
     premise: stuck
     symptomOnly: true

@@ -32,7 +32,7 @@ steps:
   - { id: clean, premise: testing }
   - id: fix
     premise: gone
-    picture: [pod/menu]
+    picture: [labels, pod/menu]
     goals: [menu]
     marks: { at: pod/menu, en: "labelled env=test, so it was deleted", es: "tenía env=test, y por eso se borró" }
   - { id: debrief }

@@ -35,3 +35,29 @@ spec:
       - name: site
         image: cafe/web:1.0
   minReadySeconds: 3
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: menu
+spec:
+  selector:
+    app: menu
+  ports:
+  - port: 80
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: visitor
+spec:
+  terminationGracePeriodSeconds: 1
+  containers:
+  - name: visitor
+    image: busybox:1.37
+    command:
+    - sh
+    - -c
+    - |
+      until wget -q -T 1 -O /dev/null http://menu/; do sleep 1; done
+      while true; do wget -q -T 1 -O - http://menu/; sleep 1; done

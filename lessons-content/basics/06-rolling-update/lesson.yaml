@@ -24,7 +24,7 @@ world:
       cafe/web:3.0: { logs: [web 3.0 started, "fatal: this build has no index.html"], exits: { code: 1, after: 1s } }
   manifests: [cafe.yaml]
   files: [release.sh]
-picture: [deployment/menu]
+picture: [pod/visitor, service/menu]
 premises:
   old: { like: { target: deployment/menu, has: { spec: { template: { spec: { containers: [{ image: "cafe/menu:1.0" }] } } } } } }
   updated: { like: { target: deployment/menu, has: { metadata: { annotations: { deployment.kubernetes.io/revision: { $atLeast: 2 } } } } } }

@@ -21,7 +21,7 @@ world:
       cafe/web:1.0: { listens: [8080], logs: [listening on port 8080], http: { /: "Welcome to Cafe Luna\n" } }
   manifests: [cafe.yaml]
   files: [tidy.sh]
-picture: [pod/client, service/menu]
+picture: [pod/client, service/menu, addresses]
 premises:
   client: { exists: pod/client }
   menu: { endpoints: { target: service/menu, of: [deployment/menu] } }
@@ -31,13 +31,13 @@ steps:
   - { id: see, premise: menu }
   - { id: call, premise: [menu, client] }
   - id: expose
-    picture: [pod/client, service/web]
+    picture: [pod/client, service/web, addresses]
     goals: [exposed]
     solution: ["kubectl expose deployment web --port=80 --target-port=8080"]
     decoys: [["kubectl expose deployment web --port=80"], ["kubectl expose deployment menu --name=web --port=80 --target-port=5000"]]
   - { id: endpoints, premise: [web, client] }
   - { id: predict, premise: [web, client], ask: { options: [refused, keeps, empty], answer: empty, observeAt: tidy, shownBy: ["Failed to connect"] } }
-  - { id: tidy, premise: [web, client], picture: [pod/client, service/web] }
+  - { id: tidy, premise: [web, client], picture: [pod/client, service/web, addresses] }
   - id: fix
     premise: empty
     symptomOnly: true

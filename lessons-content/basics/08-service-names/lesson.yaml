@@ -19,13 +19,13 @@ world:
       cafe/menu:1.0: { listens: [5000], logs: [listening on port 5000], http: { /: "espresso, tea, cake\n" } }
   manifests: [menu.yaml, board.yaml]
   files: [recreate.sh, rename.sh]
-picture: [dns, service/menu]
+picture: [dns, service/menu, addresses]
 premises:
   both: { exists: service/menu, and: [{ exists: deployment/board }] }
   named: { like: { target: deployment/board, has: { spec: { template: { spec: { containers: [{ env: [{ name: MENU_URL, value: { $has: menu } }] }] } } } } } }
 steps:
   - { id: name, premise: both }
-  - { id: board, premise: both, picture: [env/board/MENU_URL] }
+  - { id: board, premise: both, picture: [env/board/MENU_URL, addresses] }
   - id: change
     goals: [by-name]
     solution: ["sed -i 's/10.96.0.50/menu/' board.yaml", "kubectl apply -f board.yaml"]

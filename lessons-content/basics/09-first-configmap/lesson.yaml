@@ -58,7 +58,7 @@ steps:
       - kubectl apply -f web.yaml
     decoys: [["kubectl set env deployment/web SPECIAL=cheesecake"]]
   - { id: page, premise: linked }
-  - { id: sam, premise: linked, picture: [pod/client, service/web] }
+  - { id: sam, premise: linked, picture: [pod/client, service/web, configmap/today] }
   - id: fix
     premise: tuesday
     symptomOnly: true

@@ -62,9 +62,9 @@ steps:
         EOF
       - kubectl apply -f web.yaml
     decoys: [["kubectl set resources deployment/web --limits=memory=256Mi"]]
-  - { id: predict, premise: large, picture: [deployment/menu, nodes], ask: { options: [all, waits, slow], answer: waits, observeAt: full, shownBy: [Pending] } }
+  - { id: predict, premise: large, picture: [deployment/menu, nodes, resources], ask: { options: [all, waits, slow], answer: waits, observeAt: full, shownBy: [Pending] } }
   - { id: full, premise: large }
-  - { id: sam, picture: [deployment/photos] }
+  - { id: sam, picture: [deployment/photos, resources] }
   - id: fix
     premise: gallery
     symptomOnly: true

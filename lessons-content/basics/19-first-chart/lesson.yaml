@@ -18,7 +18,7 @@ world:
   files: [Chart.yaml, values.yaml, deployment.yaml, service.yaml]
   breaks:
     - { at: 0s, run: "mkdir -p site/templates && mv Chart.yaml values.yaml site && mv deployment.yaml service.yaml site/templates && helm install menu ./site --set text=espresso" }
-picture: [release/menu, deployment/menu]
+picture: [release/menu]
 premises:
   menu: { release: { name: menu } }
   welcome: { object: { target: deployment/web, path: metadata.annotations.summary, has: Welcome } }
@@ -27,7 +27,7 @@ steps:
   - { id: chart }
   - { id: release, premise: menu }
   - id: install
-    picture: [release/web, deployment/web]
+    picture: [release/web]
     goals: [installed]
     solution: ["helm install web ./site --set text=Welcome"]
     decoys: [["helm install web ./site"], ["helm template web ./site --set text=Welcome | kubectl apply -f -"]]
