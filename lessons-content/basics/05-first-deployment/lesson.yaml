@@ -16,7 +16,7 @@ needs:
 world:
   cluster: small
   manifests: [menu.yaml]
-picture: [deployment/menu]
+picture: [path, deployment/menu, nodes]
 premises:
   two: { object: { target: deployment/menu, path: spec.replicas, equals: "2" } }
   busy: { object: { target: deployment/web, path: spec.replicas, equals: "5" } }
@@ -25,7 +25,7 @@ premises:
 steps:
   - { id: see, premise: two }
   - id: create
-    picture: [deployment/web]
+    picture: [path, deployment/web, nodes]
     goals: [three]
     solution: ["kubectl create deployment web --image=nginx:1.27 --replicas=3"]
     decoys: [["kubectl create deployment web --image=nginx:1.27"], ["for n in 1 2 3; do kubectl run web-$n --image=nginx:1.27 -l app=web; done"]]
@@ -38,7 +38,7 @@ steps:
   - { id: zero, premise: web }
   - id: fix
     premise: closed
-    picture: [deployment/web, deployment/menu]
+    picture: [path, deployment/web, deployment/menu, nodes]
     goals: [open]
     marks: { at: deployment/web, en: asks for 0 replicas, es: pide 0 réplicas }
   - { id: debrief }

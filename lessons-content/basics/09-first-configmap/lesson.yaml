@@ -16,7 +16,7 @@ world:
   cluster: single
   manifests: [cafe.yaml, web.yaml]
   files: [tuesday.sh]
-picture: [deployment/door, configmap/hours]
+picture: [pod/client, service/door, configmap/hours]
 premises:
   hours: { exists: configmap/hours, and: [{ exists: pod/client }] }
   linked: { like: { target: deployment/web, has: { spec: { template: { $has: today } } } }, and: [{ exists: configmap/today }] }
@@ -24,7 +24,7 @@ premises:
 steps:
   - { id: see, premise: hours }
   - id: create
-    picture: [deployment/web, configmap/today]
+    picture: [pod/client, service/web, configmap/today]
     goals: [created]
     solution: ["kubectl create configmap today --from-literal=SPECIAL=cheesecake"]
     decoys: [["kubectl create configmap today --from-literal=special=cheesecake"]]
@@ -58,7 +58,7 @@ steps:
       - kubectl apply -f web.yaml
     decoys: [["kubectl set env deployment/web SPECIAL=cheesecake"]]
   - { id: page, premise: linked }
-  - { id: sam, premise: linked, picture: [pod/client, service/web, configmap/today] }
+  - { id: sam, premise: linked }
   - id: fix
     premise: tuesday
     symptomOnly: true

@@ -29,7 +29,7 @@ world:
   breaks:
     - { at: 0s, run: "kubectl create secret generic wifi --from-literal=password=moonlight" }
     - { at: 0s, run: "echo '192.168.56.240 book.cafe.example' >> /etc/hosts" }
-picture: [laptop, ingress/shop/booking, service/shop/booking]
+picture: [laptop, ingress/shop/booking, service/shop/booking, namespace/shop]
 steps:
   - { id: brief }
   - { id: tools }

@@ -10,7 +10,7 @@ import { hostsOf } from '../subject/hosts.ts';
 import { targetOf } from '../subject/objects.ts';
 import type { Subject } from '../subject/subject.ts';
 import { accessoriesIn, applicationsIn, customObjectsIn, exists, touchesSince } from '../subject/touched.ts';
-import { matchesPattern, partsOfEntry, targetsOfPods, workloadKindOf } from '../subject/workloads.ts';
+import { matchesPattern, partsOfEntry, targetsOfPods } from '../subject/workloads.ts';
 import type { Arranged, Arrangement } from './cluster-scene.ts';
 
 /** The entries that name no object: they choose an arrangement, a component or a kind of detail. */
@@ -90,15 +90,12 @@ export function madeOf({ focus, world }: Subject): string[] {
 
 /**
  * In the order of their first change, so that each keeps its place. A talk's stage draws all pods anyway.
- * A script that the learner runs may be the cause, so while that is secret only the learner's own pods and workloads stay.
+ * While the cause is secret there are none, because a script or a file that the learner was told to use may be the cause.
  */
 function touchedOf({ entries, focus, world }: Subject): string[] {
-  if (entries.includes('stage') || focus?.beganAtUs === undefined) return [];
-  const hasPods = (target: string) => target.startsWith('pod/') || workloadKindOf(target) !== undefined;
+  if (entries.includes('stage') || focus?.beganAtUs === undefined || focus.isSecret) return [];
   return touchesSince(world, focus.beganAtUs)
-    .filter(({ isMade, target }) =>
-      focus.isSecret ? isMade && hasPods(target) && exists(world, target) : isThere(world, target),
-    )
+    .filter(({ target }) => isThere(world, target))
     .slice(0, mostTouched)
     .sort((a, b) => a.first - b.first)
     .map(({ target }) => target);

@@ -11,8 +11,6 @@ import { isOfSystem, topOwnerOf, workloadsIn } from './workloads.ts';
 
 export interface Touch {
   readonly target: string;
-  /** The user has created it, and not only changed it. */
-  readonly isMade: boolean;
   /** Orders the touches by their first request. */
   readonly first: number;
 }
@@ -37,7 +35,7 @@ export function touchesSince(world: World, sinceUs: number): Touch[] {
       if (!touch || undrawn.test(touch.target)) return;
       const known = touches.get(touch.target);
       touches.delete(touch.target);
-      touches.set(touch.target, { ...(known ?? touch), isMade: touch.isMade || known?.isMade === true });
+      touches.set(touch.target, known ?? touch);
     });
     return [...touches.values()].reverse().slice(0, mostObjects);
   });
@@ -57,8 +55,7 @@ function touchOf(world: World, logged: LoggedInput, first: number): Touch | unde
   const namespace = (kind !== 'Namespace' && path.namespace) || 'default';
   const release = kind === 'Secret' ? /^sh\.helm\.release\.v1\.(.+)\.v\d+$/.exec(name)?.[1] : undefined;
   const own = release ? `release/${namespace}/${release}` : `${kind.toLowerCase()}/${namespace}/${name}`;
-  const target = topOwnerOf(world, own);
-  return { target, isMade: path.name === '' && target === own, first };
+  return { target: topOwnerOf(world, own), first };
 }
 
 export function exists(world: World, target: string): boolean {

@@ -1,4 +1,4 @@
-/** A small real cluster, and its path in one line, for a lesson that has only goals and a picture. */
+/** A small real cluster, and its scene in one line, for a lesson that has only goals and a picture. */
 import { expect } from 'vitest';
 import type { Predicate } from '../../../../src/lessons/format/task/goal.ts';
 import { checkGoal } from '../../../../src/lessons/goals/goal-check.ts';
@@ -6,10 +6,10 @@ import { unseen, updatedGoal } from '../../../../src/lessons/goals/goal-state.ts
 import { check } from '../../../../src/lessons/goals/goals.ts';
 import { boot, enter } from '../../../../src/lessons/start/prepare.ts';
 import type { World } from '../../../../src/sim/cluster/world.ts';
-import { type Path, type Place, placesOf, type Scene } from '../../../../src/ui/pictures/scene/scene.ts';
 import { sceneOf } from '../../../../src/ui/pictures/scene/scene-of.ts';
-import { signOfNote } from '../../../../src/ui/pictures/scene/signs.ts';
 import type { Focus } from '../../../../src/ui/pictures/subject/focus.ts';
+import { subjectOf } from '../../../../src/ui/pictures/subject/subject.ts';
+import { outlineOf } from './outline.ts';
 
 type Sketch = Focus['lesson'];
 
@@ -28,37 +28,17 @@ export async function focusOn(world: World, lesson: Sketch, isSecret = false): P
   return { lesson, isSecret, goals: Object.fromEntries(states) };
 }
 
-/** `client 200 OK → (web)[web 2/2]`, then each note as `; web: ✗ text`. A place that does not exist has a `?`. */
-export function inOneLine(scene: Scene): string {
-  if (scene.kind !== 'path') return scene.kind;
-  const nameOf = ({ isMissing, name }: Place) => `${name}${isMissing ? '?' : ''}`;
-  const wires = { meant: '→', mended: '⇒', broken: '✗' };
-  const lineOf = ({ tiers, visitor }: Path) =>
-    [
-      visitor && `${visitor.name} ${visitor.result}`.trim(),
-      ...tiers.flatMap(({ box, pill, wire }) => [
-        wire && wires[wire],
-        `${pill ? `(${nameOf(pill)})` : ''}${box ? `[${`${nameOf(box)} ${box.ready}`.trim()}]` : ''}`,
-      ]),
-    ]
-      .filter(Boolean)
-      .join(' ');
-  const notes = scene.notes.map((note) => {
-    const place = placesOf(scene).find(({ key }) => key === note.at);
-    return [place && `${place.name}:`, signOfNote(note), note.text].filter(Boolean).join(' ');
-  });
-  return [scene.paths.map(lineOf).join(' | '), ...notes].join('; ');
-}
-
 export async function openCluster(cluster = 'single') {
   const { world, shell } = enter(await boot(cluster, 1));
-  const scene = async (lesson?: Sketch, isSecret = false) =>
-    sceneOf(world, lesson && (await focusOn(world, lesson, isSecret)), 'en');
+  const subject = async (lesson?: Sketch, isSecret = false) =>
+    subjectOf(world, lesson && (await focusOn(world, lesson, isSecret)), 'en');
+  const scene = async (lesson?: Sketch, isSecret = false) => sceneOf(await subject(lesson, isSecret));
   const type = async (...lines: string[]) => {
     for (const line of lines) expect(await shell.runScript(line), line).toMatchObject({ exitCode: 0 });
   };
   return {
     world,
+    subject,
     scene,
     type,
     /** Runs the commands, then lets the cluster settle. */
@@ -66,6 +46,7 @@ export async function openCluster(cluster = 'single') {
       await type(...lines);
       world.advance(25_000_000);
     },
-    line: async (lesson?: Sketch, isSecret = false) => inOneLine(await scene(lesson, isSecret)),
+    /** Outside a lesson, it is that of the arrangement by owner. */
+    line: async (lesson?: Sketch, isSecret = false) => outlineOf(sceneOf(await subject(lesson, isSecret), !lesson)),
   };
 }

@@ -37,13 +37,13 @@ export function podOf(subject: Subject, pod: ApiPod): Pod {
   return { ...plainPodOf(subject, pod), details: detailsOfPod(subject, pod) };
 }
 
-/** The pods of a box in this order, with their details if they are few. */
-export function podThingsOf(subject: Subject, pods: readonly ApiPod[]): Pod[] {
-  return pods.map((pod) => (pods.length > mostDetailed ? plainPodOf : podOf)(subject, pod));
+/** The pods of one or several boxes in this order, with their details if they are few. */
+export function podThingsOf(subject: Subject, pods: readonly ApiPod[], boxCount = 1): Pod[] {
+  return pods.map((pod) => (pods.length > boxCount * mostDetailed ? plainPodOf : podOf)(subject, pod));
 }
 
 /** Without its details, which cost more than the rest. */
-export function plainPodOf(subject: Subject, pod: ApiPod): Pod {
+function plainPodOf(subject: Subject, pod: ApiPod): Pod {
   const key = targetOf(pod);
   return {
     ...namesOf(pod.metadata.name),

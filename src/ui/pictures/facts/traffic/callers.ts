@@ -6,6 +6,7 @@ import { processesOfPod } from '../../../../sim/cluster/observe/processes.ts';
 import type { Way } from '../../../../sim/cluster/observe/requests/ways.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { neutraliseLine } from '../../../words/line.ts';
+import { shortPodName } from '../../../words/pod-name.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { podsOfEntry } from '../../subject/workloads.ts';
 import { objectThingOf } from '../objects/object-of.ts';
@@ -80,7 +81,14 @@ function placeOf(subject: Subject, from: string): { readonly thing: Thing; reado
   const { focus, language, world } = subject;
   const { state } = world.kernel;
   const words = trafficWords[language];
-  const own: Thing = { key: from, shape: 'visitor', kind: '', name: shortName(from), details: [], ...unrevealed };
+  const own: Thing = {
+    key: from,
+    shape: 'visitor',
+    kind: '',
+    name: shortPodName(shortName(from)),
+    details: [],
+    ...unrevealed,
+  };
   const isOff = (host = '') => !focus?.isSecret && state.hosts.get(host)?.powered === false;
   if (!from.includes('/')) return { thing: own, trouble: isOff(from) ? emptyPlace(words.noPower) : undefined };
   const [object] = podsOfEntry(world, from);

@@ -9,7 +9,7 @@ import { hasOwnScheduler } from '../../facts/machines/nodes.ts';
 import { otherProgramsOf } from '../../facts/machines/parts.ts';
 import { useLinksOf } from '../../facts/objects/object-of.ts';
 import { lackingPodsOf } from '../../facts/pods/owner-of.ts';
-import { podOf, podsOf, unlistedPodsOf } from '../../facts/pods/pod-of.ts';
+import { podsOf, podThingsOf, unlistedPodsOf } from '../../facts/pods/pod-of.ts';
 import { type ControlPlane, type DetailKind, isFault, type NodeBox } from '../../facts/thing.ts';
 import { callersOf, entranceThingOf, trafficOf } from '../../facts/traffic/traffic-of.ts';
 import { targetOf } from '../../subject/objects.ts';
@@ -34,11 +34,7 @@ export function byNodeOf(subject: Subject): ByNodeScene {
   const alive = contents.pods.filter((pod) => !isOver(pod));
   // Finished pods matter only on the stage, or while no others exist.
   const listed = alive.length > 0 && !entries.includes('stage') ? alive : contents.pods;
-  const every = [
-    ...listed.map((pod) => podOf(subject, pod)),
-    ...unlistedPodsOf(subject),
-    ...traffic.gone.map(({ pod }) => pod),
-  ];
+  const every = [...podThingsOf(subject, listed, 3), ...unlistedPodsOf(subject), ...traffic.gone.map(({ pod }) => pod)];
   // A visitor stands above the nodes, and not on its own.
   const pods = [...new Map(every.map((pod) => [pod.key, pod])).values()].filter(
     ({ key }) => !visitors.some((visitor) => visitor.key === key),

@@ -23,7 +23,7 @@ export function byOwnerOf(subject: Subject): ByOwnerScene {
   const access = accessOf(subject);
   const ownKeys = [...callers.map(({ visitor }) => visitor), ...access.flat()].map(({ key }) => key);
   const rest = { ...wanted, targets: wanted.targets.filter((target) => !ownKeys.includes(target)) };
-  const tiers = tiersOf(subject, rest);
+  const tiers = tiersOf(subject, rest, ownKeys);
   // A caller that stands in a box sends from there.
   const boxes = tiers.flatMap((tier) => tier.boxes);
   const outside = callers.filter(({ visitor }) => !boxes.includes(topOwnerOf(subject.world, visitor.key)));

@@ -133,6 +133,12 @@ function framesOf(world: World, { named }: Wanted, stops: readonly Stop[], calle
     const anchor = anchorOf(stop);
     if (anchor !== undefined) frames.set(stop, frameOf(anchor));
   }
+  // Settings that no pod uses yet join their namespace, if that is drawn.
+  const drawn = new Set([...named, ...frames.values()]);
+  for (const stop of stops.filter((each) => each.tier && !frames.has(each))) {
+    const namespace = objectNamed(world.kernel.state, stop.targets[0] ?? '')?.metadata.namespace;
+    if (drawn.has(`namespace/default/${namespace}`)) frames.set(stop, `namespace/default/${namespace}`);
+  }
   return frames;
 }
 
@@ -161,5 +167,5 @@ function withEmptyFrames(groups: readonly GroupPlan[], { named, targets }: Wante
   const frames = targets.filter((target) => isFrame(target) && isShown(target));
   const own = frames.map((frame) => groups.find((each) => each.frame === frame) ?? { frame, entrance: [], tiers: [] });
   const others = groups.filter((group) => !own.includes(group));
-  return (isFrame(targets[0] ?? '') ? [...own, ...others] : [...others, ...own]).slice(0, mostGroups);
+  return (isFrame(targets[0] ?? '') ? [...own, ...others] : [...new Set([...groups, ...own])]).slice(0, mostGroups);
 }

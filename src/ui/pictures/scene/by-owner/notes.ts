@@ -58,7 +58,11 @@ function symptomOfPods(at: string, pods: readonly Pod[]): Note | undefined {
   if (!worst) return undefined;
   const count = faulty.filter(({ word }) => word === worst.word).length;
   // Without a number, the word would seem to be said of the whole workload.
-  return symptom(at, worst.health, pods.length > 1 ? `${count} ${worst.word}` : worst.word);
+  return symptom(
+    at,
+    worst.health,
+    pods.filter(({ isMissing }) => !isMissing).length > 1 ? `${count} ${worst.word}` : worst.word,
+  );
 }
 
 function symptomOfCount({ focus, language, world }: Subject, owner: Owner): Note | undefined {
@@ -72,6 +76,9 @@ function symptomOfCount({ focus, language, world }: Subject, owner: Owner): Note
   if (!workload || workload.kind.endsWith('Job') || isChanging || isRecent(world, workload.metadata.creationTimestamp))
     return undefined;
   if (owner.wanted === 0) return focus ? symptom(owner.key, 'warning', words.noPods) : undefined;
+  // A rollout waits a moment between its steps.
+  if (podsOfEntry(world, owner.key).some(({ metadata }) => isRecent(world, metadata.creationTimestamp)))
+    return undefined;
   const updated = Number(
     textAt(workload, `status.${workload.kind === 'DaemonSet' ? 'updatedNumberScheduled' : 'updatedReplicas'}`),
   );

@@ -1,12 +1,14 @@
 /** Fills the plan of a tier with its things. */
 import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
+import { storedObject } from '../../../../sim/cluster/observe/revisions.ts';
 import { neutraliseLine } from '../../../words/line.ts';
 import { objectThingOf } from '../../facts/objects/object-of.ts';
 import { absenceOf } from '../../facts/objects/status.ts';
+import { objectWordsIn } from '../../facts/objects/words.ts';
 import { isPod, justDeletedPods, oldestFirst } from '../../facts/pods/ages.ts';
 import { ownerThingOf } from '../../facts/pods/owner-of.ts';
 import { podsOf, podThingsOf } from '../../facts/pods/pod-of.ts';
-import { noPods, type Owner, type Pod } from '../../facts/thing.ts';
+import { emptyPlace, noPods, type Owner, type Pod } from '../../facts/thing.ts';
 import { type Caller, entranceThingOf, type Traffic, wallOf } from '../../facts/traffic/traffic-of.ts';
 import { all, named, targetOf } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
@@ -44,7 +46,7 @@ function ownerAt(subject: Subject, target: string): Owner {
     kind === 'replicaset' ? named(all(world, 'ReplicaSet', namespace), name) : workloadNamed(world, target);
   if (workload) return ownerThingOf(subject, workload);
   const names = { key: target, kind: workloadKindOf(target) ?? 'ReplicaSet', name, details: [] };
-  return { ...names, ...absenceOf(subject, target), shape: 'owner', wanted: undefined, pods: noPods, owners: [] };
+  return { ...names, ...placeFor(subject, target), shape: 'owner', wanted: undefined, pods: noPods, owners: [] };
 }
 
 /** Oldest first, and then the places of those that do not exist. */
@@ -61,7 +63,14 @@ function lonePodsOf(subject: Subject, targets: readonly string[]): Pod[] {
       // `pods/app=web` and `pods/web-` are both called `web`.
       const name = neutraliseLine(/[^=]*?(?=-?(,|$))/.exec(partsOfEntry(target).name)?.[0] ?? '');
       const names = { key: target, shape: 'pod', kind: 'Pod', name, group: '', node: '', details: [] } as const;
-      return { ...names, ...absenceOf(subject, target), lifecycle: 'wanted' };
+      return { ...names, ...placeFor(subject, target), lifecycle: 'wanted' };
     }),
   ];
+}
+
+/** The step before a task is already secret, although the learner has yet to create what will fail. */
+function placeFor(subject: Subject, target: string) {
+  const { focus, language, world } = subject;
+  const isToCome = focus?.lesson.mode === 'learn' && !storedObject(world.kernel.state, target);
+  return isToCome ? emptyPlace(objectWordsIn[language].notYet) : absenceOf(subject, target);
 }

@@ -2,6 +2,7 @@
 import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { matchesSelector, selectorOf } from '../../../../sim/k8s/api/selector.ts';
+import { bindingNamed, endsOfBinding } from '../../facts/objects/access.ts';
 import { chainOf, usesOf } from '../../facts/objects/object-of.ts';
 import { rivalsBehind } from '../../facts/pods/revisions.ts';
 import { isService } from '../../facts/traffic/routes.ts';
@@ -26,11 +27,13 @@ const mostLonePods = 24;
 const mostSources = 4;
 const mostChains = 4;
 
-export function tiersOf(subject: Subject, wanted: Wanted): TierPlan[] {
+/** @param elsewhere  the targets that have another place */
+export function tiersOf(subject: Subject, wanted: Wanted, elsewhere: readonly string[]): TierPlan[] {
   const others = wanted.targets.filter(
     (each) => !isService(each) && !isBox(each) && !isEntrance(each) && !isFrame(each),
   );
-  const chains = new Map(others.map((target) => [target, isSource(target) ? [target] : chainOf(subject, target)]));
+  const chainFor = (target: string) => chainAt(subject, target).filter((each) => !elsewhere.includes(each));
+  const chains = new Map(others.map((target) => [target, chainFor(target)]));
   // A chain may end at a workload or a Service, as that of an autoscaler does.
   const ends = wanted.targets.flatMap((target) => chains.get(target) ?? target);
   const tiers: TierPlan[] = [];
@@ -38,8 +41,8 @@ export function tiersOf(subject: Subject, wanted: Wanted): TierPlan[] {
   const uses = new Map(tiers.map((tier) => [tier, usesOfTier(subject, tier)]));
   for (const [target, chain] of chains) {
     const isDrawn = tiers.some((tier) => targetsOfTier(tier).includes(target));
-    const isLater = [...chains.values()].some((other) => other.indexOf(target) > 0 && !chain.includes(other[0] ?? ''));
-    if (isDrawn || isLater) continue;
+    const isInLonger = [...chains.values()].some((other) => other.length > chain.length && other.includes(target));
+    if (isDrawn || isInLonger) continue;
     const picked = tiers.filter((tier) => isPickedBy(subject, target, tier));
     for (const tier of picked) tier.policies.push(target);
     if (picked.length > 0) continue;
@@ -47,10 +50,16 @@ export function tiersOf(subject: Subject, wanted: Wanted): TierPlan[] {
     addChain(tiers, home, chain);
   }
   const brings = (target: string) => wanted.isWhole || (subject.entries.includes('volumes') && !isSource(target));
-  for (const [tier, used] of uses)
-    for (const target of used.filter(brings))
-      addChain(tiers, tier, isSource(target) ? [target] : chainOf(subject, target));
+  for (const [tier, used] of uses) for (const target of used.filter(brings)) addChain(tiers, tier, chainFor(target));
   return withLonePodsTogether(tiers).map(bounded);
+}
+
+/** A binding stands between its first user and its role. */
+function chainAt(subject: Subject, target: string): string[] {
+  const binding = subject.focus?.isSecret ? undefined : bindingNamed(subject.world, target);
+  if (!binding) return isSource(target) ? [target] : chainOf(subject, target);
+  const { role, users } = endsOfBinding(binding);
+  return [...users.slice(0, 1), target, role];
 }
 
 /** Services that share a workload share its tier. */
@@ -135,7 +144,7 @@ function spareTier(tiers: TierPlan[], { named: listed }: Wanted, target: string)
 function addChain(tiers: readonly TierPlan[], home: TierPlan, chain: readonly string[]): void {
   const drawn = new Set(tiers.flatMap(targetsOfTier));
   const [first, ...rest] = chain.filter((each) => !drawn.has(each));
-  if (first === undefined || first !== chain[0]) return;
+  if (first === undefined || (first !== chain[0] && !/binding\//.test(first))) return;
   if (isSource(first)) home.sources.push(first);
   else home.chains.push([first, ...rest]);
 }
