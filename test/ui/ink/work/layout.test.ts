@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { fitsSideBySide, layoutOf, type Needs, outputShareOf } from '../../../../src/ui/ink/work/layout.ts';
+import { pageSizeIn } from '../../../../src/ui/ink/work/page-size.ts';
 
 interface Given extends Partial<Omit<Needs, 'output' | 'scene'>> {
   readonly height?: number;
@@ -127,4 +128,14 @@ test('the parts fill every window exactly', () => {
             true,
           ]);
         }
+});
+
+test('no larger window gives a page less room than 80×24', () => {
+  const around = { output: 'working', commandRows: 1, solutionRows: 1, taskRows: 0 } as const;
+  for (const width of [80, 120, 161, 200])
+    for (let height = 24; height < 60; height++) {
+      const size = sizeOf(width, height);
+      const page = pageSizeIn(size, { ...around, scene: fitsSideBySide(size) ? 'beside' : 'below' });
+      expect([page.width >= 78, page.rows >= 10], `${width}×${height}`).toEqual([true, true]);
+    }
 });
