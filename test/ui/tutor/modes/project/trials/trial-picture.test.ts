@@ -78,17 +78,17 @@ test('my-kubelet shows the container that runs, although its pod is not Ready', 
   expect(spoken).not.toMatch(/kubelet on node-1 is down/);
 });
 
-test('my-scheduler marks the node to which the pod was wrongly bound', async () => {
+test('my-scheduler marks the pod on the node to which it was wrongly bound', async () => {
   const { scene, things, verdict } = await tried('my-scheduler', 'filter');
   const [, pod, node] = /You bound (\S+) to (\S+)/.exec(verdict) ?? [];
-  const at = things.find(({ name }) => name === node)?.key;
-  expect(at).toBe(`node/default/${node}`);
+  const at = `pod/default/${pod}`;
+  expect(things.find(({ key }) => key === at)).toMatchObject({ node });
   expect(scene.notes[0]).toEqual({ moment: 'cause', health: 'broken', at, text: `The trial fails at Pod ${pod}` });
 });
 
 test('my-operator leads from each Website to its objects, and shows no failed request after a pass', async () => {
   const { ok, spoken, things } = await tried('my-operator', 'objects', [/^$/, '']);
   expect(ok).toBe(true);
-  expect(spoken).toMatch(/Website (\w+), then Service \1, then Deployment \1/);
+  expect(spoken).toMatch(/Website (\w+) .* Service \1 and Deployment \1/);
   expect(things.filter(({ health }) => health === 'broken')).toEqual([]);
 });
