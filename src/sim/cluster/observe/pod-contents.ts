@@ -34,6 +34,8 @@ export interface HeldValue {
   readonly value: string | undefined;
   /** Its source has this value now. */
   readonly isCurrent: boolean;
+  /** Its source, or its key there, no longer exists. */
+  readonly isOrphan: boolean;
 }
 
 /** A directory of a machine. */
@@ -87,7 +89,12 @@ function settingAt(state: KernelState, source: string) {
 /** @param mayBeSecret  a Secret may have put a value under this name */
 function held(source: string, value: string, now: string | undefined, mayBeSecret: boolean) {
   const isCurrent = value === now;
-  return { source, isCurrent, value: source.startsWith('secret/') || (mayBeSecret && !isCurrent) ? undefined : value };
+  return {
+    source,
+    isCurrent,
+    isOrphan: now === undefined,
+    value: source.startsWith('secret/') || (mayBeSecret && !isCurrent) ? undefined : value,
+  };
 }
 
 /** As in the kubelet, a later `envFrom` wins over an earlier one, and `env` over both. */

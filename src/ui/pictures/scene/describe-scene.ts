@@ -3,7 +3,7 @@
 import type { Language } from '../../../sim/lib/language.ts';
 import { neutralise } from '../../words/line.ts';
 import { describeChart } from '../charts/describe-chart.ts';
-import { isFault, type Visitor } from '../facts/thing.ts';
+import { isFault, type Owner, type Pod, type Visitor } from '../facts/thing.ts';
 import { type Note, thingsOf } from './cluster-scene.ts';
 import { clusterSentences, visitSentences } from './description/cluster.ts';
 import { speakerOf, titleOf } from './description/things.ts';
@@ -11,7 +11,10 @@ import { isOfCluster, type Scene } from './scene.ts';
 import { sceneWordsIn } from './spoken-words.ts';
 
 export function describeScene(scene: Scene): string[] {
-  return asSentences([...drawingOf(scene), ...scene.notes.map((note) => noteOf(note, scene))]);
+  return asSentences([
+    ...drawingOf(scene),
+    ...scene.notes.filter((note) => !isSaidOfPods(note, scene)).map((note) => noteOf(note, scene)),
+  ]);
 }
 
 /** Whether the requests of a visitor that keeps sending are answered. These sentences are among those of its scene. */
@@ -45,6 +48,19 @@ function drawingOf(scene: Scene): string[] {
     case 'empty':
       return [];
   }
+}
+
+/** The symptom of a box with a pod in trouble is that pod's state, which has a sentence of its own. */
+function isSaidOfPods({ at, moment }: Note, scene: Scene): boolean {
+  if (moment !== 'symptom' || scene.kind !== 'byOwner') return false;
+  const podsOf = ({ owners, pods }: Owner): Pod[] => [...pods.listed, ...owners.flatMap(podsOf)];
+  const pods = scene.groups
+    .flatMap(({ tiers }) => tiers)
+    .flatMap((tier) => [
+      ...tier.pods.listed.filter(({ key }) => key === at),
+      ...tier.owners.filter(({ key }) => key === at).flatMap(podsOf),
+    ]);
+  return pods.some((pod) => isFault(pod) && !pod.isMissing);
 }
 
 function noteOf(note: Note, scene: Scene): string {

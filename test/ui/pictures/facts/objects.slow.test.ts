@@ -2,13 +2,10 @@
 import { expect, test } from 'vitest';
 import { boot, enter } from '../../../../src/lessons/start/prepare.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
-import {
-  accessOf,
-  chainOf,
-  objectThingOf,
-  useLinksOf,
-  usesOf,
-} from '../../../../src/ui/pictures/facts/objects/object-of.ts';
+import { accessOf } from '../../../../src/ui/pictures/facts/objects/access.ts';
+import { objectThingOf } from '../../../../src/ui/pictures/facts/objects/object-of.ts';
+import { chainOf, usesOf } from '../../../../src/ui/pictures/facts/objects/references.ts';
+import { useLinksOf } from '../../../../src/ui/pictures/facts/objects/use-links.ts';
 import { justDeletedPods } from '../../../../src/ui/pictures/facts/pods/ages.ts';
 import { podOf } from '../../../../src/ui/pictures/facts/pods/pod-of.ts';
 import type { Detail, Thing } from '../../../../src/ui/pictures/facts/thing.ts';
@@ -127,6 +124,7 @@ test('a Secret has only keys, and a link only to a pod that has its values', asy
   expect(inPod('app', 'value')).toEqual(['KEY (old, copied at its start)']);
   await run('kubectl delete secret db', user('late'));
   expect([line(db), links([db])]).toEqual(['db?: does not exist', ['db broken late']]);
+  expect(inPod('app', 'value')).toEqual(['KEY (copied at its start)']);
   expect(drawn()).not.toMatch(/espresso|latte/);
 });
 
@@ -194,7 +192,7 @@ test('a permission needs a binding, a role and a rule', async () => {
   };
   expect(drawn()).toEqual(['']);
   expect(drawn(asking())).toEqual([
-    'ines: Forbidden; get=pods/log | RoleBinding?: does not exist',
+    'ines: get pods/log: Forbidden | RoleBinding?: does not exist',
     'ines broken (ines)',
   ]);
   await type('kubectl create rolebinding hers --role=reader --user=ines');
@@ -204,7 +202,7 @@ test('a permission needs a binding, a role and a rule', async () => {
   expect(drawn(asking())[0]).toMatch(/\| hers \| reader: no rule allows get pods\/log; get, list=pods$/);
   await type('kubectl delete role reader', 'kubectl create role reader --verb=get --resource=pods/log');
   const links = ['ines good hers', 'hers good reader'];
-  expect(drawn(asking())).toEqual(['ines: allowed; get=pods/log | hers | reader; get=pods/log', ...links]);
+  expect(drawn(asking())).toEqual(['ines: get pods/log: allowed | hers | reader; get=pods/log', ...links]);
   expect(drawn()).toEqual(['ines | hers | reader; get=pods/log', ...links]);
 });
 
@@ -229,7 +227,7 @@ test('a manifest says how it differs from the object that was made of it', async
 test('a release has its revisions, and a custom object its columns and references', async () => {
   const { line, links, subject, type, run } = await open();
   await type('helm create shop', 'helm install shop ./shop', 'helm upgrade shop ./shop --set replicaCount=0');
-  expect(line('release/default/shop')).toBe('shop: revision 2; (2 deployed); (1 superseded)');
+  expect(line('release/default/shop')).toBe('shop: revision 2; (earlier revisions: 1)');
   await run(
     'kubectl create secret generic beans',
     create(`{ apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: { name: roasts.cafe.example },

@@ -57,7 +57,11 @@ test('the cause follows the solution, and the repair takes its place and stays, 
   const run = await atTheTask();
   const { world } = run.prepared;
   expect(notesOf(run)).toEqual([]);
-  expect(JSON.stringify(sceneAt(run))).not.toContain('broken');
+  for (const isSwitched of [false, true]) {
+    const scene = sceneAt(run, world, isSwitched);
+    expect(JSON.stringify(scene)).not.toContain('wbe');
+    expect(scene).not.toMatchObject({ links: expect.arrayContaining([expect.objectContaining({ health: 'broken' })]) });
+  }
   run.peek();
   expect(notesOf(run)).toEqual([CAUSE]);
   const { now, inputCount } = world;

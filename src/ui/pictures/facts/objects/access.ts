@@ -105,10 +105,10 @@ function chainOfUser(subject: Subject, name: string, questions: readonly Questio
   const { allows, binding, question, state } = answer;
   const [, home, account] = /^system:serviceaccount:([^:]+):(.+)$/.exec(name) ?? [];
   const key = account ? `serviceaccount/${home}/${account}` : `user/default/${name}`;
-  // With one question, the user's state is its answer.
-  const rows = answers.map(({ row }) => (answers.length === 1 ? { ...row, word: undefined } : row));
-  const details = rows.filter((row) => row.name !== '');
-  const user: Thing = { ...objectThingOf(subject, key), ...state, details };
+  const request = `${answer.row.name} ${answer.row.value}`.trim();
+  const word = request === '' ? state.word : `${request}: ${state.word}`;
+  const details = answers.flatMap((each) => (each === answer || each.row.name === '' ? [] : each.row));
+  const user: Thing = { ...objectThingOf(subject, key), health: state.health, word, details };
   const unnamed = (shape: 'binding' | 'role', title: string): Thing => ({
     key: `${title.toLowerCase()}/default/(${account ?? name})`,
     shape,
@@ -130,7 +130,6 @@ function chainOfUser(subject: Subject, name: string, questions: readonly Questio
   const bound = objectThingOf(subject, targetOf(binding));
   const role = objectThingOf(subject, endsOfBinding(binding).role);
   const lacksRule = isRefused && objectNamed(world.kernel.state, role.key) !== undefined;
-  const request = `${answer.row.name} ${answer.row.value}`;
   const viaGroup: Link[] = answer.isOwn ? [] : [{ kind: 'use', from: key, to: bound.key, ...good('') }];
   const isTold = focus?.showsCauses === true || !focus?.moments?.some(({ isPresent, words }) => isPresent && words);
   return {

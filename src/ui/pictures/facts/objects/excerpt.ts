@@ -4,7 +4,7 @@ import type { Detail } from '../thing.ts';
 import type { ObjectWords } from './words.ts';
 
 const longestCells = 32;
-const mostRows = 4;
+const mostRows = 6;
 
 /** The beginning of a text, on one line. It ends with `…` if the text goes on. */
 export function excerptOf(text: string): string {
@@ -12,6 +12,17 @@ export function excerptOf(text: string): string {
   const [first = ''] = start.split(/\r?\n/, 1);
   const line = neutraliseLine(first);
   return first === start && cells(line) <= longestCells ? line : `${splitAt(line, longestCells - 1)[0]}…`;
+}
+
+/** A long path loses its directories. */
+export function endOfPath(path: string): string {
+  return excerptOf(cells(path) <= longestCells ? path : path.replace(/^.*\//s, '…/'));
+}
+
+/** The first line of a whole file says nothing about it. */
+export function shortValueOf(text: string, words: ObjectWords): string {
+  const count = text.trim().split('\n').length;
+  return count > 1 ? words.lines(count) : excerptOf(text);
 }
 
 /** The first rows, and a count of the others. */

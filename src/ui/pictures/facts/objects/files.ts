@@ -14,13 +14,13 @@ import { SECOND } from '../../../../sim/lib/units.ts';
 import { textAt } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import type { Detail } from '../thing.ts';
-import { excerptOf, firstRows } from './excerpt.ts';
+import { endOfPath, excerptOf, firstRows } from './excerpt.ts';
 import { claimAt, referencesOfPod, usersOf } from './references.ts';
 import { objectWordsIn } from './words.ts';
 
 /** Programs keep their own files here. */
 const ofPrograms =
-  /^\/(dev|etc\/(passwd|group)|proc|run|sys|usr\/(local\/)?s?bin|var\/(cache|lib|log|run))(\/|$)|\/\.|\/lost\+found/;
+  /^\/(dev|etc\/(passwd|group)|proc|run|sys|usr|var\/(cache|lib|log|run))(\/|$)|\/\.|\/lost\+found|\.pid$/;
 /** A pod names the files that it has lost for this long. */
 const lostUs = 60 * SECOND;
 const mostRemembered = 100;
@@ -59,14 +59,15 @@ function rowsOf(files: readonly FoundFile[], isPrivate: boolean): Detail[] {
     .sort((a, b) => b.modifiedMs - a.modifiedMs)
     .map(({ content, path }) => ({
       kind: 'file',
-      name: excerptOf(path),
+      name: endOfPath(path),
       value: isPrivate || /[^\P{C}\s]/u.test(content.slice(0, 200)) ? '' : excerptOf(content),
     }));
 }
 
-export function mountDetailsOf(pod: Pod): Detail[] {
+export function mountDetailsOf({ world }: Subject, pod: Pod): Detail[] {
+  if (pod.metadata.deletionTimestamp && liveContainersOf(world.kernel.state, pod).length === 0) return [];
   const mounts = new Map(claimMountsOf(pod).map(({ claim, path }) => [path, claim]));
-  return [...mounts].map(([path, claim]) => ({ kind: 'mount', name: excerptOf(path), value: claim }));
+  return [...mounts].map(([path, claim]) => ({ kind: 'mount', name: endOfPath(path), value: claim }));
 }
 
 /** @param pod  may have been deleted a moment ago */
@@ -94,7 +95,7 @@ export function fileDetailsOf({ language, world }: Subject, pod: Pod): Detail[] 
   const seen = [...files.map(({ holder, path }) => ({ holder, path, seenUs: world.now })), ...lost];
   if (seen.length > 0 || seenFiles.get(world)?.has(uid)) remember(seenFiles, world, uid, seen.slice(0, mostRemembered));
   const gone = lost.map(
-    ({ path }): Detail => ({ kind: 'file', name: excerptOf(path), value: '', word: words.gone, health: 'off' }),
+    ({ path }): Detail => ({ kind: 'file', name: endOfPath(path), value: '', word: words.gone, health: 'off' }),
   );
   return firstRows([...rowsOf(files, hasSecret(pod)), ...gone], words);
 }

@@ -14,10 +14,6 @@ import { contentOfSetting, valueDetailsOf } from './settings.ts';
 import { absenceOf, columnsOf, neutral, statusOf } from './status.ts';
 import { objectWordsIn } from './words.ts';
 
-export { accessOf } from './access.ts';
-export { chainOf, usesOf } from './references.ts';
-export { useLinksOf } from './use-links.ts';
-
 /** Names that kubectl accepts or that are common, for kinds that are too long for a box or whose definition may be missing. */
 const shownKinds = new Map(
   Object.entries({
@@ -102,7 +98,8 @@ function contentOf(subject: Subject, object: KubeObject, shape: Shape, status: S
     case 'namespace':
       return isDeleted ? {} : neutral(words.pods(all(subject.world, 'Pod', object.metadata.name).length));
     case 'other':
-      return { details: columnsOf(subject, object, status) };
+      // A lesson that teaches shows no field that its text has not introduced.
+      return { details: subject.focus?.lesson.mode === 'learn' ? [] : columnsOf(subject, object, status) };
     default:
       return {};
   }
@@ -122,5 +119,5 @@ function detailOfRule(rule: unknown): Detail {
 /** The values, mounts and files that a pod's containers really have. @param pod  may have been deleted a moment ago */
 export function usedDetailsOf(subject: Subject, pod: ApiPod): Detail[] {
   if (subject.focus?.isSecret) return [];
-  return [...valueDetailsOf(subject, pod), ...mountDetailsOf(pod), ...fileDetailsOf(subject, pod)];
+  return [...valueDetailsOf(subject, pod), ...mountDetailsOf(subject, pod), ...fileDetailsOf(subject, pod)];
 }

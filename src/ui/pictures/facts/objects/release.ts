@@ -2,7 +2,7 @@
 import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import { all } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
-import { broken, type Detail, good, type State, type Thing, working } from '../thing.ts';
+import { broken, type Detail, good, type Thing, working } from '../thing.ts';
 import { excerptOf } from './excerpt.ts';
 import { absenceOf } from './status.ts';
 import { objectWordsIn } from './words.ts';
@@ -20,16 +20,13 @@ export function releaseThingOf(subject: Subject, target: string): Thing {
   const names = { key: target, shape: 'release', kind: 'Release', name } as const;
   const [last] = revisions;
   if (!last) return { ...names, ...absenceOf(subject, target), details: [] };
-  const stateOf = (status: string): State =>
-    status === 'deployed' ? good(words.revision(last.version)) : (status === 'failed' ? broken : working)(status);
-  const details = revisions.slice(0, mostRevisions).map(
-    ({ status, version }): Detail => ({
-      kind: 'remark',
-      name: '',
-      value: '',
-      word: `${version} ${status}`,
-      health: status === 'superseded' ? undefined : stateOf(status).health,
-    }),
-  );
-  return { ...names, ...stateOf(last.status), details: focus?.isSecret || revisions.length === 1 ? [] : details };
+  const { status, version } = last;
+  const state =
+    status === 'deployed' ? good(words.revision(version)) : (status === 'failed' ? broken : working)(status);
+  const earlier = revisions
+    .slice(1, mostRevisions + 1)
+    .reverse()
+    .map((each) => (each.status === 'superseded' ? each.version : `${each.version} (${each.status})`));
+  const remark: Detail = { kind: 'remark', name: '', value: '', word: words.earlier(earlier.join(', ')) };
+  return { ...names, ...state, details: focus?.isSecret || earlier.length === 0 ? [] : [remark] };
 }

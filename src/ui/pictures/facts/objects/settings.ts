@@ -10,7 +10,7 @@ import type { KubeObject, Pod } from '../../../../sim/k8s/api/types.ts';
 import { targetOf, textAt } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { type Detail, type State, type Thing, unrevealed, warning, working } from '../thing.ts';
-import { excerptOf, firstRows } from './excerpt.ts';
+import { endOfPath, excerptOf, firstRows, shortValueOf } from './excerpt.ts';
 import { usersOf } from './references.ts';
 import { isBuilding, neutral } from './status.ts';
 import { type ObjectWords, objectWordsIn } from './words.ts';
@@ -26,7 +26,7 @@ export function contentOfSetting(subject: Subject, setting: KubeObject): Pick<Th
     ([key, value]): Detail => ({
       kind: 'value',
       name: excerptOf(key),
-      value: setting.kind === 'ConfigMap' ? excerptOf(value) : '',
+      value: setting.kind === 'ConfigMap' ? shortValueOf(value, words) : '',
     }),
   );
   const details = firstRows(rows, words);
@@ -58,9 +58,10 @@ export function valueDetailsOf(subject: Subject, pod: Pod): Detail[] {
   const words = objectWordsIn[subject.language];
   const held = valuesHeldByPod(subject.world, pod).toSorted((a, b) => Number(a.isCurrent) - Number(b.isCurrent));
   const rows = held.map((each): Detail => {
-    const { form, isCurrent, name, value } = each;
-    const row = { kind: 'value', name: excerptOf(name), value: excerptOf(value ?? '') } as const;
+    const { form, isCurrent, isOrphan, name, value } = each;
+    const row = { kind: 'value', name: endOfPath(name), value: shortValueOf(value ?? '', words) } as const;
     if (isCurrent) return value === undefined ? { ...row, word: words.current } : row;
+    if (isOrphan && form !== 'file') return { ...row, word: words.copied };
     const word = form === 'file' ? words.notUpdated : value === undefined ? words.oldCopy : words.copied;
     return { ...row, word, health: stateOfCopies([each], words).health };
   });

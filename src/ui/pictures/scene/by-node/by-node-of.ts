@@ -7,7 +7,7 @@ import { kubectlOf } from '../../facts/machines/kubectl.ts';
 import { networkLinksOf } from '../../facts/machines/network.ts';
 import { hasOwnScheduler } from '../../facts/machines/nodes.ts';
 import { otherProgramsOf } from '../../facts/machines/parts.ts';
-import { useLinksOf } from '../../facts/objects/object-of.ts';
+import { useLinksOf } from '../../facts/objects/use-links.ts';
 import { lackingPodsOf } from '../../facts/pods/owner-of.ts';
 import { podsOf, podThingsOf, unlistedPodsOf } from '../../facts/pods/pod-of.ts';
 import { type ControlPlane, type DetailKind, isFault, type NodeBox } from '../../facts/thing.ts';

@@ -3,7 +3,8 @@
 import { fullTarget } from '../../../../lessons/run/moments/target.ts';
 import type { Pod as ApiPod, ReplicaSet } from '../../../../sim/k8s/api/types.ts';
 import { isPart } from '../../../cluster/cluster-map.ts';
-import { chainOf, objectThingOf, usesOf } from '../../facts/objects/object-of.ts';
+import { objectThingOf } from '../../facts/objects/object-of.ts';
+import { chainOf, usesOf } from '../../facts/objects/references.ts';
 import { ownerThingOf } from '../../facts/pods/owner-of.ts';
 import { noPods, type Thing } from '../../facts/thing.ts';
 import { backendsOf, type Caller, calleesOf } from '../../facts/traffic/traffic-of.ts';

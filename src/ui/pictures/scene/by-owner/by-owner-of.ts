@@ -1,6 +1,8 @@
 /** Arranges the chosen things by their owners. `wanted.ts`, `tiers.ts` and `groups.ts` make a plan of targets, which is then filled with things. */
 
-import { accessOf, objectThingOf, useLinksOf } from '../../facts/objects/object-of.ts';
+import { accessOf } from '../../facts/objects/access.ts';
+import { objectThingOf } from '../../facts/objects/object-of.ts';
+import { useLinksOf } from '../../facts/objects/use-links.ts';
 import { noPods, type Thing } from '../../facts/thing.ts';
 import { type Caller, callersOf, entranceThingOf, trafficOf } from '../../facts/traffic/traffic-of.ts';
 import type { Subject } from '../../subject/subject.ts';

@@ -3,7 +3,7 @@ import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/obje
 import type { World } from '../../../../sim/cluster/world.ts';
 import { matchesSelector, selectorOf } from '../../../../sim/k8s/api/selector.ts';
 import { bindingNamed, endsOfBinding } from '../../facts/objects/access.ts';
-import { chainOf, usesOf } from '../../facts/objects/object-of.ts';
+import { chainOf, usesOf } from '../../facts/objects/references.ts';
 import { rivalsBehind } from '../../facts/pods/revisions.ts';
 import { isService } from '../../facts/traffic/routes.ts';
 import { backendsOf } from '../../facts/traffic/traffic-of.ts';

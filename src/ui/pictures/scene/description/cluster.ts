@@ -17,6 +17,7 @@ import {
   thingsOfGroup,
   visitorsOf,
 } from '../cluster-scene.ts';
+import { mapThings } from '../map-things.ts';
 import {
   detailsOf,
   groupedBy,
@@ -35,17 +36,36 @@ import {
 /** A failure counts for this many cells of a strip. */
 const recentVisits = 20;
 
-export function clusterSentences(scene: ClusterScene): string[] {
+export function clusterSentences(drawn: ClusterScene): string[] {
+  const scene = withDistinctNames(drawn);
   const speaker = speakerOf(scene.language, scene.askedDetails, scene.furtherDetails);
   const things = new Map(thingsOf(scene).map((thing) => [thing.key, thing]));
-  return [
+  const linked = scene.links.flatMap(({ from, to }) => [from, to].flatMap((key) => things.get(key) ?? [])).map(titleOf);
+  const ofThings = [
     ...visitorsOf(scene).flatMap((visitor) => visitorSentences(speaker, visitor)),
     ...(scene.kind === 'byNode'
       ? byNodeSentences(speaker, scene)
       : scene.groups.flatMap((group) => groupSentences(speaker, group))),
+  ];
+  return [
+    // A bare name says nothing that its link does not.
+    ...ofThings.filter((sentence) => !linked.includes(sentence)),
     ...linkSentences(speaker, scene.links, things),
     ...attentionSentences(speaker, scene, things),
   ];
+}
+
+/** The eye tells two namesakes apart by their frames, and the ear by their namespaces: `staging/web`. */
+function withDistinctNames(scene: ClusterScene): ClusterScene {
+  const namespaced = thingsOf(scene).filter(({ key }) => key.split('/').length === 3);
+  const namesakes = groupedBy(namespaced, titleOf).filter(
+    (alike) => new Set(alike.map(({ key }) => key.split('/')[1])).size > 1,
+  );
+  const keys = new Set(namesakes.flat().map(({ key }) => key));
+  return mapThings(scene, ({ key, name }) => {
+    const [, namespace] = key.split('/');
+    return keys.has(key) && namespace !== 'default' ? { name: `${namespace}/${name}` } : {};
+  });
 }
 
 function visitorSentences(speaker: Speaker, visitor: Visitor): string[] {
@@ -53,8 +73,8 @@ function visitorSentences(speaker: Speaker, visitor: Visitor): string[] {
   const { answer, name, request, visits, word } = visitor;
   const page = answer && words.quoted(answer);
   const calling = request === '' ? name : words.calls(name, request);
-  if (visits.length === 0)
-    return [marked(speaker, visitor, [calling, [word, page].filter(Boolean).join(', ')].filter(Boolean).join(': '))];
+  const result = [word, page].filter(Boolean).join(', ');
+  if (visits.length === 0) return [calling, ...(result === '' ? [] : [marked(speaker, visitor, `${name}: ${result}`)])];
   const revisions = visits
     .slice(-recentVisits)
     .flatMap(({ revision }) => (revision?.hue === undefined ? [] : revision.number));
@@ -187,7 +207,7 @@ function linkSentences(speaker: Speaker, links: readonly Link[], things: Readonl
     ...alike[0],
     to: titlesOf(
       speaker,
-      alike.map(({ to }) => to),
+      alike.map(({ to }) => to).sort((a, b) => (a.key < b.key ? -1 : 1)),
     ),
   }));
   return groupedBy(

@@ -154,24 +154,24 @@ export function podsIn(speaker: Speaker, box: string, pods: Pods, nameOf = (pod:
   const { words } = speaker;
   const inBox = (text: string) => (box === '' ? text : `${box}: ${text}`);
   const wordOf = ({ lifecycle, word }: Pick<Pod, 'lifecycle' | 'word'>) => word || words.lifecycles[lifecycle];
-  const isNamed = ({ lifecycle }: Pick<Pod, 'lifecycle'>) => pods.total <= mostNamed && lifecycle !== 'wanted';
+  const isNamed = ({ lifecycle }: Pick<Pod, 'lifecycle'>) =>
+    pods.total <= mostNamed && (lifecycle !== 'wanted' || box === '');
   const named = pods.listed.filter(isNamed).map((pod) => ({ ...pod, name: nameOf(pod) }));
-  const counted = pods.counts.filter((count) => !isNamed(count));
-  return [
-    ...groupedBy(named, (pod) => `${isFault(pod)} ${wordOf(pod)}`).map((alike) =>
-      marked(
-        speaker,
-        alike[0],
-        box === ''
-          ? `${titlesOf(speaker, alike)}: ${wordOf(alike[0])}`
-          : inBox(`${titlesOf(speaker, alike)} ${wordOf(alike[0])}`),
-      ),
-    ),
-    ...counted.map((count) => {
+  // Deleted pods vanish one by one, which must not make the others news again.
+  const groups = groupedBy(named, (pod) => `${pod.lifecycle === 'gone' && pod.key} ${isFault(pod)} ${wordOf(pod)}`);
+  const ofNamed = groups.map((alike) => {
+    const [first] = alike;
+    const titles = titlesOf(speaker, alike);
+    const isAlone = box === '' || first.lifecycle === 'gone';
+    return marked(speaker, first, isAlone ? `${titles}: ${wordOf(first)}` : inBox(`${titles} ${wordOf(first)}`));
+  });
+  const ofCounted = pods.counts
+    .filter((count) => !isNamed(count))
+    .map((count) => {
       const sample = pods.listed.find(({ lifecycle }) => lifecycle === count.lifecycle);
       return marked(speaker, count, inBox(`${words.pods(count.count)} ${wordOf(sample ?? { ...count, word: '' })}`));
-    }),
-  ];
+    });
+  return [...ofNamed, ...ofCounted];
 }
 
 /** A Deployment's ReplicaSets are named only while there are several. */
