@@ -30,7 +30,9 @@ export function homeOf(
   cluster?: ClusterProvider,
 ): Home {
   const words = pageWords[language];
-  const { picture, switches, touched } = website;
+  const { switches, touched } = website;
+  // The visitor calls the Service by its address.
+  const picture = { ...website.picture, dns: undefined };
   const draw = (width: number) => ({
     ...withFlips(
       drawByNode(picture, { width, isLarge: true, traffic: cluster?.traffic(), controls: switches }),

@@ -27,7 +27,9 @@ const mostVisitors = 2;
 export function byNodeOf(subject: Subject): ByNodeScene {
   const { entries, language, world } = subject;
   const machines = machinesOf(subject);
-  const callers = callersOf(subject).slice(0, mostVisitors);
+  const callers = callersOf(subject)
+    .filter(({ visitor }, index) => index === 0 || !visitor.isMissing)
+    .slice(0, mostVisitors);
   const contents = contentsOf(subject, callers);
   const traffic = trafficOf(subject, callers, [...contents.entrances.flat(), ...contents.workloads.map(targetOf)]);
   const visitors = callers.map(({ visitor }) => visitor);

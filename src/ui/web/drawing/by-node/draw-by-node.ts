@@ -2,26 +2,28 @@
 
 import type { ByNodeScene } from '../../../pictures/scene/cluster-scene.ts';
 import { levelsOf } from '../../../pictures/scene/levels.ts';
-import { type Drawing, type Shape, stateWords } from '../../frame/drawing.ts';
+import { type Drawing, type Shape, type Size, stateWords } from '../../frame/drawing.ts';
 import type { DrawingRoom } from '../room.ts';
 import type { Context } from '../shapes/context.ts';
-import { type Choice, drawingOf, fitScene } from '../shapes/fit.ts';
-import { flow, loose, type Piece, space, stack, text } from '../shapes/piece.ts';
+import { type Choice, drawingOf, fitScene, type Layout } from '../shapes/fit.ts';
+import { flow, loose, type Piece, row, space, stack, text } from '../shapes/piece.ts';
 import { shapeAt, wiringOf } from '../shapes/wires.ts';
+import { forms, type NodeContext } from './form.ts';
 import { planeWiringOf } from './messages.ts';
 import { nodesPiece } from './nodes.ts';
-import { planePiece } from './plane.ts';
-import { wayPiece, wideStripPiece } from './way.ts';
+import { isOneBox, planePiece } from './plane.ts';
+import { objectsPiece, wayPiece, wideStripPiece } from './way.ts';
 
 /** A wider drawing would only have emptier boxes. */
 const widest = 860;
+/** From this spare width on, the objects stand beside the cluster. */
+const sideWidth = 250;
 const stageZooms = [3, 2.6, 2.3, 2, 1.8, 1.65, 1.5, 1.4, 1.3, 1.2, 1.1, 1];
 const narrowestStage = 600;
 
 export function drawByNode(scene: ByNodeScene, room: DrawingRoom): Drawing {
   const { isLarge = false, traffic } = room;
-  const layout = (context: Context, size: { readonly width: number }) =>
-    clusterPiece(context, scene, Math.min(widest, size.width), isLarge);
+  const layout: Layout = (context, size) => firstThatFits(context, scene, size, isLarge);
   const { context, piece, zoom } = fitScene(scene, room, layout, isLarge ? stageChoices(scene, room) : undefined);
   // The wires of settings and claims would cross the whole drawing. Each pod has their values and mounts among its details.
   const requests = wiringOf(
@@ -55,8 +57,31 @@ function stageChoices(scene: ByNodeScene, { height, width }: DrawingRoom): Choic
   return levels.flatMap((level, index) => (index === 0 ? roomy : sizes).map((size) => ({ ...size, level })));
 }
 
-function clusterPiece(context: Context, scene: ByNodeScene, width: number, isLarge: boolean): Piece {
-  const way = wayPiece(context, scene, width, isLarge);
+/** Only the smaller pods come with the shorter forms, so a large room shows everything. */
+function firstThatFits(context: Context, scene: ByNodeScene, room: Size, isLarge: boolean): Piece {
+  const isShortened = context.isTight && !context.level.isSpare;
+  const pieces = forms
+    .slice(0, isShortened ? forms.length : 1)
+    .map((form) => withObjects({ ...context, form, isLarge }, scene, room.width));
+  return (
+    pieces.find(({ height, width }) => width <= room.width && height <= room.height) ?? pieces.at(-1) ?? space(0, 0)
+  );
+}
+
+function withObjects(context: NodeContext, scene: ByNodeScene, width: number): Piece {
+  const gap = context.isTight ? 8 : 14;
+  const own = Math.min(widest, width - sideWidth - 2 * gap);
+  if (scene.objects.length > 0 && own >= narrowestStage)
+    return row(
+      [objectsPiece(context, scene, Math.min(2 * sideWidth, width - own - 2 * gap)), clusterPiece(context, scene, own)],
+      2 * gap,
+      0,
+    );
+  return stack([objectsPiece(context, scene, width), clusterPiece(context, scene, Math.min(widest, width))], gap);
+}
+
+function clusterPiece(context: NodeContext, scene: ByNodeScene, width: number): Piece {
+  const way = wayPiece(context, scene, width);
   const wired = scene.entrances.length > 0 ? (context.isTight ? 18 : 26) : 10;
   const faults = [
     ...new Map(scene.links.filter(({ kind }) => kind === 'network').map((link) => [link.word, link])).values(),
@@ -67,7 +92,7 @@ function clusterPiece(context: Context, scene: ByNodeScene, width: number, isLar
       way,
       space(0, way.height > 0 ? wired : 0),
       nodesPiece(context, scene, width),
-      space(0, scene.isClosed ? 26 : 5),
+      space(0, isOneBox(context, scene) ? 24 : 5),
       planePiece(context, scene, width),
       space(0, captions.length > 0 ? 6 : 0),
       loose('network faults', flow(captions, width, [16, 0])),

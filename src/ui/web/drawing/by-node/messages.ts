@@ -48,7 +48,8 @@ export function planeWiringOf(scene: ByNodeScene, shapes: readonly Shape[], traf
   return { wires: [...wires, ...lit], flights, signs: signsOf(scene, ways, shapes) };
 }
 
-function waysOf({ isClosed, nodes, plane }: ByNodeScene, shapes: readonly Shape[]): Ways {
+function waysOf({ nodes, plane }: ByNodeScene, shapes: readonly Shape[]): Ways {
+  const isClosed = shapeAt(shapes, plane.etcd.key) === undefined;
   const [hub, you] = [shapeAt(shapes, hubKey), shapeAt(shapes, plane.you.key)];
   if (!hub || !you) return new Map();
   const busY = isClosed ? hub.y - 12 : middleOf(you)[1];

@@ -1,9 +1,16 @@
 /** The control plane below the nodes: one box while its components are no subject, and otherwise a card for each. */
 
-import { type Component, type ControlPlane, type Copy, isTrouble, type Pods } from '../../../pictures/facts/thing.ts';
+import {
+  type Component,
+  type ControlPlane,
+  type Copy,
+  isTrouble,
+  type Pods,
+  type Thing,
+} from '../../../pictures/facts/thing.ts';
 import type { ByNodeScene } from '../../../pictures/scene/cluster-scene.ts';
 import { glyphs } from '../../../words/health.ts';
-import { type Context, outlineOf } from '../shapes/context.ts';
+import { outlineOf } from '../shapes/context.ts';
 import { controlsPiece } from '../shapes/controls.ts';
 import { statePiece } from '../shapes/details.ts';
 import {
@@ -21,15 +28,25 @@ import {
   within,
 } from '../shapes/piece.ts';
 import { podsPiece } from '../shapes/pod.ts';
+import { isPointedAt, type NodeContext } from './form.ts';
 import { partPiece } from './nodes.ts';
 import { byNodeWords } from './words.ts';
 
-/** The key of the closed box is that of the API server, with which everybody talks. */
-export function planePiece(context: Context, { isClosed, plane }: ByNodeScene, width: number): Piece {
-  return isClosed ? closedPiece(context, plane, width) : openPiece(context, plane, width);
+/** The closed box has the key of the API server, with which everybody talks. */
+export function planePiece(context: NodeContext, scene: ByNodeScene, width: number): Piece {
+  return isOneBox(context, scene) ? closedPiece(context, scene.plane, width) : openPiece(context, scene.plane, width);
 }
 
-function closedPiece(context: Context, plane: ControlPlane, width: number): Piece {
+export function isOneBox(context: NodeContext, { isClosed, plane }: ByNodeScene): boolean {
+  const components = [plane.apiServer, plane.etcd, plane.scheduler, plane.controllers].flatMap((each) => [
+    each,
+    ...each.copies,
+  ]);
+  const matters = (thing: Thing) => isTrouble(thing) || thing.isMissing || isPointedAt(context, thing.key);
+  return isClosed || (context.form === 'least' && !components.some(matters));
+}
+
+function closedPiece(context: NodeContext, plane: ControlPlane, width: number): Piece {
   const { apiServer, machines, missingCount, waiting, you } = plane;
   const words = byNodeWords[context.scene.language];
   const title = text(words.controlPlane, context.isTight ? 'title' : 'medium', { looks: 'name' });
@@ -46,10 +63,10 @@ function closedPiece(context: Context, plane: ControlPlane, width: number): Piec
 }
 
 /** A narrow room has two rows, with the API server and etcd in the first. */
-function openPiece(context: Context, plane: ControlPlane, width: number): Piece {
+function openPiece(context: NodeContext, plane: ControlPlane, width: number): Piece {
   const { apiServer, controllers, etcd, machines, missingCount, scheduler, waiting, you } = plane;
-  const gap = context.isTight ? 8 : 14;
-  const columns = width < 480 ? 2 : 4;
+  const gap = width < 480 && context.form !== 'whole' ? 5 : context.isTight ? 8 : 14;
+  const columns = width < 480 && context.form === 'whole' ? 2 : 4;
   const share = Math.floor((width - gap * (columns - 1)) / columns);
   const lacking: Pods = {
     listed: [],
@@ -85,19 +102,21 @@ function openPiece(context: Context, plane: ControlPlane, width: number): Piece 
 
 /** A component, with its copies or with the pods that wait for it. */
 function stationPiece(
-  context: Context,
+  context: NodeContext,
   component: Component,
   pods: Pods | undefined,
   size: { width: number; height: number },
 ): Piece {
-  const margin = context.isTight ? 6 : 10;
+  const isSmall = size.width < 100;
+  const margin = isSmall ? 2 : context.isTight ? 6 : 10;
   const inner = size.width - 2 * margin;
-  const title = text(component.name, context.isTight ? 'title' : 'medium', { looks: 'name', most: inner });
+  const font = isSmall ? 'text' : context.isTight ? 'title' : 'medium';
+  const title = text(component.name, font, { looks: isSmall ? 'name strong' : 'name' });
   const controls = controlsPiece(
     context,
     component.copies.length === 1 ? (component.copies[0] ?? component) : component,
   );
-  const head = controls.width > 0 ? apart(title, controls, inner, 4) : title;
+  const head = controls.width === 0 ? title : isSmall ? stack([title, controls], 2) : apart(title, controls, inner, 4);
   const copies =
     component.copies.length > 1
       ? flow(
@@ -106,19 +125,20 @@ function stationPiece(
           [6, 4],
         )
       : nothing;
-  const face = stack([head, copies, statePiece(component, inner), backlogPiece(context, component, pods, inner)], 3);
+  const state = context.form === 'whole' || isTrouble(component) ? statePiece(component, inner) : nothing;
+  const face = stack([head, copies, state, backlogPiece(context, component, pods, inner)], 3);
   return enclosed(
     within(padded(face, margin, context.isTight ? 5 : 8), size, 0.5, 0),
     outlineOf(context, component, 'card'),
   );
 }
 
-function backlogPiece(context: Context, { key }: Component, pods: Pods | undefined, width: number): Piece {
+function backlogPiece(context: NodeContext, { key }: Component, pods: Pods | undefined, width: number): Piece {
   if (!pods || pods.total === 0) return nothing;
   const [first] = pods.listed;
   const isMissing = first === undefined;
   const words = isMissing ? byNodeWords[context.scene.language].missing(pods.total) : `${pods.total} ${first.word}`;
-  const small: Context = {
+  const small: NodeContext = {
     ...context,
     level: { ...context.level, pods: isMissing || pods.total > 8 ? 'counts' : 'signs' },
   };
@@ -132,7 +152,7 @@ function backlogPiece(context: Context, { key }: Component, pods: Pods | undefin
 }
 
 /** The leader has a diamond. */
-function copyPiece(context: Context, copy: Copy): Piece {
+function copyPiece(context: NodeContext, copy: Copy): Piece {
   const { health, isLeader, isMissing } = copy;
   const sign = isMissing || health === 'unrevealed' ? '' : health !== 'good' ? glyphs[health] : isLeader ? '◆' : '';
   const size = context.isTight ? 20 : 28;

@@ -7,43 +7,46 @@ import { type Context, hueOf } from '../shapes/context.ts';
 import { apart, flow, loose, nothing, onChip, type Piece, row, stack, text, within } from '../shapes/piece.ts';
 import { visitorPiece } from '../shapes/visitor.ts';
 import { drawingWords } from '../shapes/words.ts';
+import type { NodeContext } from './form.ts';
 import { partPiece } from './nodes.ts';
 import { byNodeWords } from './words.ts';
 
-/** A phone that has run out of room shows this many objects. */
-const fewestObjects = 2;
+const mostObjects = { whole: 8, short: 4, least: 1 };
 
-/** @param isLarge  the first visitor has a strip across the whole width, and only a small card */
-export function wayPiece(context: Context, scene: ByNodeScene, width: number, isLarge: boolean): Piece {
-  const { dns, entrances, objects, proxy, visitors } = scene;
-  const gap = context.isTight ? 18 : 40;
+/** In large print and in a short form, the first visitor has a strip across the whole width, and only a small card. */
+export function wayPiece(context: NodeContext, scene: ByNodeScene, width: number): Piece {
+  const { form, isLarge, isTight } = context;
+  const { dns, proxy, visitors } = scene;
+  const gap = isTight ? 18 : 40;
   const [first] = visitors;
-  const callers = visitors.map((visitor) => (isLarge ? callerPiece(context, visitor) : visitorPiece(context, visitor)));
-  const ways = entrances.map((way) =>
+  const hasStrip = first !== undefined && first.visits.length > 0 && (isLarge || (form !== 'whole' && width < 480));
+  const callers = visitors.map((visitor) =>
+    hasStrip && visitor === first ? callerPiece(context, visitor) : visitorPiece(context, visitor),
+  );
+  const entrances = form === 'least' ? scene.entrances.slice(0, 1) : scene.entrances;
+  const [called = nothing, ...others] = entrances.map((way) =>
     row(
       way.map((thing) => cardPiece(context, thing)),
       gap,
     ),
   );
-  const writer = proxy ? cardPiece(context, proxy) : nothing;
-  const way = [dns ? partPiece(context, dns, 0) : nothing, ...callers, ...ways.slice(0, 1), writer, ...ways.slice(1)];
-  const shown = context.level.pods === 'names' ? objects : objects.slice(0, fewestObjects);
-  const left = objects.length - shown.length;
-  const more = left > 0 ? loose('more objects', text(drawingWords[scene.language].more(left), 'text')) : nothing;
-  const cards = [...shown.map((thing) => cardPiece(context, thing)), more];
-  const inOneRow = row([row(way, gap), row(cards, 10)], gap);
-  const rows = inOneRow.width <= width ? [inOneRow] : [flow(cards, width, [8, 6]), wrapped(way, width, gap)];
-  const strip = isLarge && first && first.visits.length > 0 ? wideStripPiece(context, first, width) : nothing;
-  return stack([strip, ...rows], context.isTight ? 8 : 12);
+  const main = row([dns ? partPiece(context, dns, 0) : nothing, stack(callers, 6), called], gap);
+  const beside = [proxy ? cardPiece(context, proxy) : nothing, ...others];
+  const whole = row([main, ...beside], gap);
+  // The wires of the first Service must not pass behind the other cards.
+  const way = whole.width <= width ? whole : stack([flow(beside, width, [8, 6]), main], 8);
+  return stack([hasStrip ? wideStripPiece(context, first, width) : nothing, way], isTight ? 6 : 12);
 }
 
-function wrapped(way: readonly Piece[], width: number, gap: number): Piece {
-  const whole = row(way, gap);
-  return whole.width <= width ? whole : flow(way, width, [gap, 14]);
+export function objectsPiece(context: NodeContext, { language, objects }: ByNodeScene, width: number): Piece {
+  const shown = objects.slice(0, mostObjects[context.form]);
+  const left = objects.length - shown.length;
+  const more = left > 0 ? loose('more objects', text(drawingWords[language].more(left), 'text')) : nothing;
+  return flow([...shown.map((thing) => cardPiece(context, thing)), more], width, [8, 6]);
 }
 
 /** Its strip has the results, so it only says why it is silent. */
-function callerPiece(context: Context, visitor: Visitor): Piece {
+function callerPiece(context: NodeContext, visitor: Visitor): Piece {
   const isSilent = visitor.visits.at(-1)?.outcome === 'silent' || visitor.isMissing;
   return cardPiece(context, isSilent ? visitor : { ...visitor, kind: '', health: 'unrevealed', word: '', details: [] });
 }
