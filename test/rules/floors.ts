@@ -41,7 +41,7 @@ export const FLOORS: Readonly<Record<string, Readonly<Record<string, string>>>> 
     site: 'the places in the site and their links, the decoder of shared links, the logo',
     frame: 'a frame, and the messages between page and worker, as plain data',
     chart: 'lays out a statechart in CSS pixels',
-    drawing: 'lays out the panorama in CSS pixels',
+    drawing: 'lays out a scene in CSS pixels',
     screens: "pure functions from the tutor's view model to a frame",
     view: 'React components, which know only frames; `style` has their style sheets',
     page: "the main thread: the browser's history, keyboard shortcuts, the service worker",

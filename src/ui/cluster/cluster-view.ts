@@ -233,7 +233,7 @@ export function nodeHealth(node: Node | undefined, isPowered: boolean): Pick<Nod
   return { health: ready === undefined ? 'working' : 'broken', state: `NotReady${cordoned}` };
 }
 
-/** The scene and the panorama ask for every pod once a second. */
+/** The scene asks for every pod once a second. */
 const podViews = new WeakMap<Pod, PodView>();
 
 export function podView(pod: Pod): PodView {

@@ -1,4 +1,4 @@
-/** Puts the learner's programs in the places of the components that they replace. The scene and the panorama both draw this view. */
+/** Puts the learner's programs in the places of the components that they replace. */
 import type { ClusterView, PartView, ProgramView } from './parts-view.ts';
 
 /** Every node has its own copy of these. A program replaces the others from any machine. */

@@ -1,4 +1,4 @@
-/** Keeps the scene or the panorama of a running cluster, so that a screen is drawn again only when it has changed. */
+/** Keeps a picture of a running cluster, so that a screen is drawn again only when it has changed. */
 import type { World } from '../../sim/cluster/world.ts';
 import { memoizeLast } from '../../sim/lib/memoize-last.ts';
 

@@ -305,7 +305,6 @@ export function fakeProvider(): ClusterProvider & { view: ClusterView } {
     stage: staticCluster((): ClusterView => provider.view).stage,
     asksForStage: () => false,
     scene: staticCluster((): ClusterView => provider.view).scene,
-    panorama: staticCluster((): ClusterView => provider.view).panorama,
     faults: {
       broken: () => [{ number: 1, name: 'power node-2' }],
       next: () => ({ asks: 'KIND', words: ['kill', 'power', 'cut'] }),

@@ -102,7 +102,7 @@ test('the blocks of the output are made again only after it has changed', () => 
 
 test('the first page has the drawing for the width of the window, and both if that is unknown', () => {
   const website = {
-    picture: noCluster.panorama('en'),
+    picture: noCluster.stage('en'),
     switches: [],
     line: '',
     output: '',
@@ -116,7 +116,7 @@ test('the first page has the drawing for the width of the window, and both if th
 });
 
 test('the first page knows a learner who has begun a lesson', () => {
-  const website = { picture: noCluster.panorama('en'), switches: [], line: '', output: '' };
+  const website = { picture: noCluster.stage('en'), switches: [], line: '', output: '' };
   const learner = fakeModel();
   const allLessons = learner.allLessons.map((lesson) => ({ ...lesson, standing: 'new' as const }));
   expect(homeOf(website, learner, 'en').isReturning).toBe(true);

@@ -63,6 +63,7 @@ export function buttonsOf(control: PictureControl): ControlButton[] {
 }
 
 interface Seat {
+  readonly id?: string | undefined;
   readonly key: string;
   readonly name: string;
   readonly shape: string;
@@ -70,7 +71,12 @@ interface Seat {
 }
 
 /** @returns the controls that sit on a thing of the scene. A component with one copy has the switch of that copy */
-export function controlsAt(controls: readonly PictureControl[], { copies, key, name, shape }: Seat): PictureControl[] {
-  const place = shape === 'node' ? name : ((copies?.length === 1 ? copies[0]?.key : undefined) ?? key);
+export function controlsAt(
+  controls: readonly PictureControl[],
+  { copies, id, key, name, shape }: Seat,
+): PictureControl[] {
+  // The kube-proxy beside a Service is drawn a second time, under a key of its own.
+  const isProgram = shape === 'component' && copies === undefined;
+  const place = shape === 'node' ? name : ((copies?.length === 1 ? copies[0]?.key : isProgram ? id : undefined) ?? key);
   return controls.filter(({ at }) => at === place);
 }

@@ -16,7 +16,6 @@ import type { TrafficView } from '../../cluster/time/traffic-view.ts';
 import type { TutorShell } from '../../cluster/tutor-shell.ts';
 import type { WhyAnswer } from '../../cluster/why-view.ts';
 import type { PictureControl } from '../../pictures/controls/control.ts';
-import type { Panorama } from '../../pictures/panorama/panorama.ts';
 import type { ByNodeScene } from '../../pictures/scene/cluster-scene.ts';
 import type { Scene } from '../../pictures/scene/scene.ts';
 import type { Slowly } from '../../pictures/slowly/player.ts';
@@ -58,8 +57,6 @@ export interface ClusterProvider extends ClockControls {
   /** Simulated processes that crashed because of a bug in the simulator. */
   readonly crashes: readonly Crash[];
   cluster(): ClusterView;
-  /** @param isWhole  also shows what a lesson's subject leaves out, and dims nothing. @returns the same object until the picture changes */
-  panorama(language: Language, isWhole?: boolean): Panorama;
   /** The arrangement by node for the first screen and the big screen. @param isWhole  everything is solid, and there is no close-up */
   stage(language: Language, isWhole?: boolean): ByNodeScene;
   /** Whether the step's `picture` asks for the stage. */

@@ -28,8 +28,6 @@ import { Traffic } from '../../cluster/time/traffic.ts';
 import type { TutorShell } from '../../cluster/tutor-shell.ts';
 import { type PictureControl, stillUsable } from '../../pictures/controls/control.ts';
 import { DrawingMemo } from '../../pictures/drawing-memo.ts';
-import { panoramaOfView } from '../../pictures/panorama/machines.ts';
-import type { Panorama } from '../../pictures/panorama/panorama.ts';
 import { Footprints } from '../../pictures/scene/attention/footprints.ts';
 import type { ByNodeScene } from '../../pictures/scene/cluster-scene.ts';
 import { controlsOf } from '../../pictures/scene/controls-of.ts';
@@ -96,7 +94,6 @@ export class WorldProvider implements ClusterProvider {
   readonly #presentScene = new DrawingMemo<Scene>();
   readonly #controls = new DrawingMemo<readonly PictureControl[]>();
   readonly #shownControls = new DrawingMemo<readonly PictureControl[]>();
-  readonly #panorama = new DrawingMemo<Panorama>();
   readonly #stage = new DrawingMemo<ByNodeScene>();
   readonly #wholeStage = new DrawingMemo<ByNodeScene>();
   readonly #pastFocus = memoizeLast<Focus>();
@@ -165,10 +162,6 @@ export class WorldProvider implements ClusterProvider {
 
   get crashes() {
     return this.world.crashes;
-  }
-
-  panorama(language: Language): Panorama {
-    return this.#panorama.read(this.history.shown, [language], () => panoramaOfView(this.cluster(), language));
   }
 
   stage(language: Language, isWhole = false): ByNodeScene {

@@ -3,15 +3,12 @@ import { laptopPlace } from '../../../shell/laptop/place.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import type { ClusterView } from '../../cluster/parts-view.ts';
 import { PauseHolders } from '../../cluster/time/pause-holders.ts';
-import { panoramaOfView } from '../../pictures/panorama/machines.ts';
-import type { Panorama } from '../../pictures/panorama/panorama.ts';
 import { emptyByNode } from '../../pictures/scene/by-node/empty.ts';
 import type { ByNodeScene } from '../../pictures/scene/cluster-scene.ts';
 import { emptyScene, type Scene } from '../../pictures/scene/scene.ts';
 import type { ClusterProvider } from './cluster-provider.ts';
 
 export function staticCluster(view: () => ClusterView): ClusterProvider {
-  const lastPanorama = memoizeLast<Panorama>();
   const lastStage = memoizeLast<ByNodeScene>();
   const lastScene = memoizeLast<Scene>();
   const clock = { clock: () => ({ atUs: 0, isPaused: true, speed: 1, earliestUs: 0 }), setPaused: () => {} };
@@ -23,7 +20,6 @@ export function staticCluster(view: () => ClusterView): ClusterProvider {
     realFiles: { copied: [], used: [] },
     crashes: [],
     cluster: view,
-    panorama: (language) => lastPanorama([view(), language], () => panoramaOfView(view(), language)),
     scene: (language) => lastScene([language], () => emptyScene(language)),
     stage: (language) => lastStage([language], () => emptyByNode(language)),
     asksForStage: () => false,

@@ -1,7 +1,7 @@
 /** Draws the ways to the API server, and what travels: a message or a request is a thick line with a head that moves from its sender to its receiver. */
 
 import type { TrafficView } from '../../../cluster/time/traffic-view.ts';
-import { recentHops } from '../../../pictures/panorama/messages.ts';
+import { recentHops } from '../../../pictures/scene/by-node/messages.ts';
 import { cellsAlong, type Point } from '../../canvas.ts';
 import type { Style } from '../../theme.ts';
 import { styleOfRevision } from '../parts/look.ts';

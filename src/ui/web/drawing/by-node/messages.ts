@@ -1,7 +1,7 @@
 /** The lines from the nodes and the components to the API server, the faults on them, and the messages that travel along them. */
 
 import type { TrafficView } from '../../../cluster/time/traffic-view.ts';
-import { recentHops } from '../../../pictures/panorama/messages.ts';
+import { recentHops } from '../../../pictures/scene/by-node/messages.ts';
 import type { ByNodeScene } from '../../../pictures/scene/cluster-scene.ts';
 import { glyphs } from '../../../words/health.ts';
 import {

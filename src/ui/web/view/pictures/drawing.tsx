@@ -223,7 +223,7 @@ function ButtonView({ button }: { readonly button: ShapeButton }) {
   const { action, height, isOn, kind, line, name, text, width, x, y } = button;
   return (
     <g
-      className={`control ${kind}`}
+      className={`control control-${kind}`}
       {...(kind === 'switch' ? { role: 'switch', 'aria-checked': isOn } : { role: 'button' })}
       aria-label={name}
       aria-disabled={!action}

@@ -1,7 +1,6 @@
 /** What the big screen draws above a beat. */
 
 import { memoizeLast } from '../../../../../sim/lib/memoize-last.ts';
-import type { Panorama } from '../../../../pictures/panorama/panorama.ts';
 import { withBeat } from '../../../../pictures/scene/by-node/stage.ts';
 import type { ByNodeScene } from '../../../../pictures/scene/cluster-scene.ts';
 import type { Scene } from '../../../../pictures/scene/scene.ts';
@@ -11,7 +10,6 @@ import type { TalkModel } from './big-screen-state.ts';
 export interface Scenery {
   readonly stage?: ByNodeScene | undefined;
   readonly scene?: Scene | undefined;
-  readonly panorama?: Panorama | undefined;
 }
 
 const lastBeat = memoizeLast<ByNodeScene>();

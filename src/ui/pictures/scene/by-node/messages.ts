@@ -1,5 +1,5 @@
 /** Chooses the messages between components that a picture shows. */
-import type { TrafficView } from '../../cluster/time/traffic-view.ts';
+import type { TrafficView } from '../../../cluster/time/traffic-view.ts';
 
 /** Messages that one change sets off follow each other within this virtual time. */
 const burstUs = 2_000_000;
