@@ -1,5 +1,5 @@
 /** The middle of a tier: its workloads and its pods without an owner, inside the wall of a policy. */
-import type { Pod, Thing } from '../../../pictures/facts/thing.ts';
+import type { Thing } from '../../../pictures/facts/thing.ts';
 import type { Tier } from '../../../pictures/scene/cluster-scene.ts';
 import {
   type Block,
@@ -14,42 +14,31 @@ import {
 } from '../parts/block.ts';
 import { detailRows } from '../parts/details.ts';
 import { edgeOf } from '../parts/look.ts';
-import { flowed, separated, span, wideGap } from '../parts/phrase.ts';
-import { statusOf, titleOf } from '../parts/things.ts';
-import { allPodsOf, ownerBox } from './owner-box.ts';
+import { flowed, separated, span, widthOf } from '../parts/phrase.ts';
+import { headingOf } from '../parts/things.ts';
+import { keysOfCore } from './members.ts';
+import { ownerBox } from './owner-box.ts';
 import { once, type Pen } from './pen.ts';
 import { podsBlock } from './pods-in-box.ts';
 
-export function podsOfTier({ owners, pods }: Tier): Pod[] {
-  return [...owners.flatMap((owner) => allPodsOf(owner).listed), ...pods.listed];
-}
+/** Of a wall, with its doors. */
+const longestLabel = 56;
 
-const keysByTier = new WeakMap<Tier, readonly string[]>();
-
-/** The keys at which a link to the tier's pods can begin or end. */
-export function keysOfCore(tier: Tier): readonly string[] {
-  const things = () => [tier.wall ?? [], tier.owners, tier.owners.flatMap(({ owners }) => owners), podsOfTier(tier)];
-  const keys =
-    keysByTier.get(tier) ??
-    things()
-      .flat()
-      .map(({ key }) => key);
-  keysByTier.set(tier, keys);
-  return keys;
+export function isCalled(tier: Tier, { outline }: Pen): boolean {
+  return keysOfCore(tier).some((key) => outline.called.has(key));
 }
 
 /** Whether the wires fan out inside the wall or the Deployment's frame, so that only one of them crosses it. */
-export function holdsBus({ owners, pods, services, wall }: Tier, { form }: Pen): boolean {
-  const isOneFrame = form.nest === 'frame' && owners.length === 1 && owners[0]?.owners.length !== 0 && pods.total === 0;
+export function holdsBus({ owners, pods, services, wall }: Tier, { form, outline }: Pen): boolean {
+  const isOneFrame =
+    form.nest === 'frame' && owners.length === 1 && outline.nested.has(owners[0]?.key ?? '') && pods.total === 0;
   return form.hasBus && services.length > 0 && (wall !== undefined || isOneFrame);
 }
 
 export function coreOf(tier: Tier, pen: Pen): Block {
   const { hasBus, hasSpare, isBrief, nest, pods } = pen.form;
   return once(pen, tier, ['core', pods, nest, isBrief, hasSpare, tier.wall ? hasBus : holdsBus(tier, pen)], () => {
-    const keys = keysOfCore(tier);
-    const isWired =
-      tier.services.length > 0 || pen.scene.links.some(({ kind, to }) => kind === 'traffic' && keys.includes(to));
+    const isWired = tier.services.length > 0 || isCalled(tier, pen);
     const hasLoose = tier.pods.total > 0 || tier.pods.listed.length > 0;
     const loose = hasLoose
       ? podsBlock(tier.pods, pen, { isWired, isLoose: true, hasGroup: true, hasRevision: true })
@@ -60,11 +49,14 @@ export function coreOf(tier: Tier, pen: Pen): Block {
   });
 }
 
-/** A double line around the pods. Its rules are the doors, and stand inside its lower edge. */
+/** A double line around the pods. Its rules are the doors, and stand in its lower edge or above it. */
 function walled(wall: Thing, core: Block, pen: Pen): Block {
   const { form, scene } = pen;
-  const label = separated([titleOf(wall, pen, form), statusOf(wall, pen, form)]);
-  const doors = flowed(detailRows(wall, pen), Math.max(core.width, widthInEdge(label)), wideGap);
+  const title = headingOf(wall, pen, form);
+  const rules = detailRows(wall, pen).map((rule) => [span('╡ ', 'plain'), ...rule, span(' ╞', 'plain')]);
+  const isInEdge = widthOf(separated([title, ...rules])) <= longestLabel;
+  const label = isInEdge ? separated([title, ...rules]) : title;
+  const doors = isInEdge ? [] : flowed(rules, Math.max(core.width, widthInEdge(label)));
   const inside = stacked([core, lines(doors)]);
   const top = form.hasBus ? 1 : 0;
   const { style } = edgeOf(wall, scene, 'plain');

@@ -1,4 +1,5 @@
 /** Draws the arrangement by owner in characters. */
+
 import type { Thing } from '../../../pictures/facts/thing.ts';
 import { type ByOwnerScene, type Note, thingsOf } from '../../../pictures/scene/cluster-scene.ts';
 import type { Row } from '../../rows.ts';
@@ -18,7 +19,7 @@ import type { SceneRoom } from '../parts/room.ts';
 import { Sheet } from '../parts/sheet.ts';
 import { type Layout, layoutOf } from './fit.ts';
 import { groupsInRows } from './in-rows.ts';
-import { allPodsOf } from './owner-box.ts';
+import { allPodsOf } from './members.ts';
 import { drawWires } from './wires.ts';
 
 const lowestBox = 3;

@@ -1,6 +1,8 @@
 /** The ways to lay out a scene by owner, from the most handsome to the most compact. */
 import type { ByOwnerScene, Tier } from '../../../pictures/scene/cluster-scene.ts';
 
+import type { Outline } from './outline.ts';
+
 export interface Form {
   /**
    * How named pods stand in their box. Side by side: as solid `tiles`, framed `cards`, `columns` with their details below, or in a `line` without a row for their state.
@@ -13,8 +15,10 @@ export interface Form {
   readonly lead: 'card' | 'column' | 'inline' | 'stack';
   /** Sources and chains stand beside the pods as `cards` or as narrower `stacks`, or `below` them. */
   readonly sides: 'below' | 'cards' | 'stacks';
-  /** Wires fan out in a row of their own, and frames and walls are closed. */
+  /** Wires fan out in a row of their own, and a wall is closed above. */
   readonly hasBus: boolean;
+  /** A namespace or a release is a frame, and not a heading. */
+  readonly hasFrames: boolean;
   /** A wire may pass above other tiers. Otherwise its caller names it in words. */
   readonly hasLanes: boolean;
   /** The tiers of a group may continue further down. */
@@ -33,6 +37,7 @@ const best: Form = {
   lead: 'inline',
   sides: 'cards',
   hasBus: true,
+  hasFrames: true,
   hasLanes: true,
   wraps: false,
   isBrief: false,
@@ -44,9 +49,9 @@ const best: Form = {
 type Saving = readonly [change: Partial<Form>, loss: number];
 
 /** @returns the forms that differ for this scene, the best first. @param hasNames  its pods are drawn with their names */
-export function formsOf(scene: ByOwnerScene, hasNames: boolean): Form[] {
+export function formsOf(scene: ByOwnerScene, outline: Outline, hasNames: boolean): Form[] {
   let forms: Saving[] = [[{}, 0]];
-  for (const savings of savingsOf(scene, hasNames))
+  for (const savings of savingsOf(scene, outline, hasNames))
     forms = forms.flatMap(([form, lost]) => [
       [form, lost] as const,
       ...savings.map(([change, loss]): Saving => [{ ...form, ...change }, lost + loss]),
@@ -55,10 +60,10 @@ export function formsOf(scene: ByOwnerScene, hasNames: boolean): Form[] {
 }
 
 /** @returns for each choice that the scene has, its alternatives to the best */
-function savingsOf({ groups, links }: ByOwnerScene, hasNames: boolean): Saving[][] {
+function savingsOf({ groups }: ByOwnerScene, { called, nested }: Outline, hasNames: boolean): Saving[][] {
   const tiers = groups.flatMap((group) => group.tiers);
   const some = (has: (tier: Tier) => boolean) => tiers.some(has);
-  const hasTraffic = links.some(({ kind }) => kind === 'traffic') || some(({ services }) => services.length > 0);
+  const hasTraffic = called.size > 0 || some(({ services }) => services.length > 0);
   const hasSides = some(({ chains, sources }) => chains.length + sources.length > 0);
   const isRolling = some(({ owners }) => owners.some((owner) => owner.owners.length > 1));
   const hasPath = groups.some((group) => group.tiers.length > 1);
@@ -66,10 +71,7 @@ function savingsOf({ groups, links }: ByOwnerScene, hasNames: boolean): Saving[]
   return [
     // A wire from the side reaches a single pod only in its own row.
     when(hasNames, [{ pods: 'rows' }, hasSides && !hasTraffic ? -1 : 5], [{ pods: 'line' }, 6], [{ pods: 'grid' }, 9]),
-    when(
-      some(({ owners }) => owners.some((owner) => owner.owners.length > 0)),
-      [{ nest: 'merged' }, isRolling ? 12 : 4],
-    ),
+    when(nested.size > 0, [{ nest: 'merged' }, isRolling ? 12 : 4]),
     when(
       groups.some(({ entrance, visitors }) => entrance.length + visitors.length > 0),
       [{ lead: 'column' }, hasPath ? -4 : 1],
@@ -79,10 +81,11 @@ function savingsOf({ groups, links }: ByOwnerScene, hasNames: boolean): Saving[]
       ),
     ),
     when(hasSides, [{ sides: 'stacks' }, 2], [{ sides: 'below' }, 8]),
-    when(hasTraffic || groups.some(({ frame }) => frame) || some(({ wall }) => wall !== undefined), [
-      { hasBus: false },
-      3,
-    ]),
+    when(hasTraffic || some(({ wall }) => wall !== undefined), [{ hasBus: false }, 3]),
+    when(
+      groups.some(({ frame }) => frame),
+      [{ hasFrames: false }, 8],
+    ),
     when(hasPath, [{ hasLanes: false }, 7]),
     when(hasPath, [{ wraps: true }, 20]),
     [[{ isBrief: true }, 10]],

@@ -4,8 +4,8 @@ import type { Group, Tier } from '../../../pictures/scene/cluster-scene.ts';
 import { type Block, boxed, keyed, largest, lines, stacked, total } from '../parts/block.ts';
 import { detailRows } from '../parts/details.ts';
 import { edgeOf } from '../parts/look.ts';
-import { asManyAsFit, separated, span } from '../parts/phrase.ts';
-import { statusOf, titleOf } from '../parts/things.ts';
+import { asManyAsFit, span } from '../parts/phrase.ts';
+import { headingOf } from '../parts/things.ts';
 import { partWordsIn } from '../parts/words.ts';
 import type { Pen } from './pen.ts';
 import { gapOf, shelfOf } from './shelf.ts';
@@ -16,7 +16,7 @@ import { headHeightOf, tierStation } from './tier.ts';
 export function groupBlock(group: Group, pen: Pen, height: number): Block | undefined {
   const { frame, tiers, visitors } = group;
   const { form } = pen;
-  const width = pen.width - (frame ? 4 : 0);
+  const width = pen.width - (frame && form.hasFrames ? 4 : 0);
   const lead = leadOf(group, pen);
   const shelves: Block[] = [];
   let rest = tiers;
@@ -66,10 +66,10 @@ function countThatFits(lead: readonly Station[], tiers: readonly Tier[], pen: Pe
 
 /** A namespace or a release. Without room for a frame, it is a heading. */
 function framed(frame: Thing, content: Block, pen: Pen): Block {
-  const title = separated([titleOf(frame, pen, pen.form, pen.form.hasBus), statusOf(frame, pen, pen.form)]);
+  const title = headingOf(frame, pen, { isBrief: pen.form.isBrief && pen.level.pods !== 'names' }, pen.form.hasFrames);
   const details = detailRows(frame, pen);
   const inside = content.height > 0 ? content : lines([[span(partWordsIn[pen.scene.language].empty, 'dim')]]);
-  if (!pen.form.hasBus)
+  if (!pen.form.hasFrames)
     return keyed(
       frame.key,
       stacked([lines([asManyAsFit([title, ...details], Math.max(inside.width, pen.width / 2))]), inside]),

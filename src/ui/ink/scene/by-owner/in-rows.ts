@@ -1,4 +1,5 @@
 /** Groups as running text, for a room that is too low for boxes. What matters least is left out first, and is counted. */
+
 import { isFault, isTrouble, type Pods, type Thing } from '../../../pictures/facts/thing.ts';
 import { type ByOwnerScene, type Group, type Tier, thingsOfTier } from '../../../pictures/scene/cluster-scene.ts';
 import type { PaneSize } from '../../pane.ts';
@@ -9,8 +10,7 @@ import { podName, podWord, signsOf } from '../parts/pods.ts';
 import { pillOf, statusOf, titleOf } from '../parts/things.ts';
 import { visitorInRow } from '../parts/visitor.ts';
 import { partWordsIn } from '../parts/words.ts';
-import { keysOfCore } from './core.ts';
-import { allPodsOf } from './owner-box.ts';
+import { allPodsOf, keysOfCore } from './members.ts';
 import { chainPhrase } from './sides.ts';
 import { arrowOf, linksBetween } from './wires.ts';
 

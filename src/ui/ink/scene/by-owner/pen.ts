@@ -3,10 +3,12 @@ import type { ByOwnerScene } from '../../../pictures/scene/cluster-scene.ts';
 import type { Block } from '../parts/block.ts';
 import type { Brush } from '../parts/look.ts';
 import type { Form } from './form.ts';
+import type { Outline } from './outline.ts';
 import type { Wire } from './wires.ts';
 
 export interface Pen extends Brush {
   readonly scene: ByOwnerScene;
+  readonly outline: Outline;
   readonly form: Form;
   /** Of the room. */
   readonly width: number;

@@ -8,6 +8,7 @@ import { isEmpty, type Phrase, padded, separated, span, twoSpaces, widthOf } fro
 import {
   countsBeyond,
   countsOf,
+  orState,
   type PodForm,
   podCard,
   podName,
@@ -18,7 +19,7 @@ import {
 } from '../parts/pods.ts';
 import type { Pen } from './pen.ts';
 
-const mostNamed = 10;
+const mostNamed = 12;
 const mostSigns = 12;
 /** Of a detail below a name, and beside it. */
 const widestBelow = 40;
@@ -54,7 +55,7 @@ export function podsBlock(pods: Pods, pen: Pen, seating: Seating): Block {
 function namedOf({ listed, total }: Pods, { scene }: Pen): readonly Pod[] {
   if (total <= mostNamed) return listed;
   const weight = (pod: Pod) => Number(isTrouble(pod)) * 2 + Number(emphasisOf(pod.key, scene) !== undefined);
-  const kept = listed.toSorted((a, b) => weight(b) - weight(a)).slice(0, 3);
+  const kept = listed.toSorted((a, b) => weight(b) - weight(a)).slice(0, 4);
   return listed.filter((pod) => kept.includes(pod));
 }
 
@@ -70,21 +71,23 @@ function nameWithControls(pod: Pod, pen: Pen, seating: Seating): Phrase {
 function cellOf(pod: Pod, pen: Pen, seating: Seating): Block {
   const { pods } = pen.form;
   if (pods === 'cards' || (pods === 'columns' && seating.isLoose)) {
-    const card = podCard(pod, pen, { ...seating, widest: widestBelow });
+    const card = podCard(pod, pen, { ...seating, widest: widestBelow, isNeverEmpty: true });
     // The upper edge keeps room for a wire's head.
     const width = Math.max(card.width, widthOf(nameWithControls(pod, pen, seating)) + 7);
-    return { ...card, width, widest: Math.max(width, 22), height: Math.max(card.height, 3) };
+    return { ...card, width, widest: Math.max(width, seating.isLoose ? 30 : 22) };
   }
   if (pods === 'tiles') {
     const tile = podTile(pod, pen, seating);
     const rows = podRows(pod, pen, widestBelow);
-    return { ...stacked([tile, lines(rows.length > 0 ? rows : [[]])]), widest: 24 };
+    return { ...stacked([tile, lines(orState(pod, rows))]), widest: 24 };
   }
   const name = nameWithControls(pod, pen, seating);
   const isInLine = pods !== 'columns';
-  const below = (isInLine ? detailRows(pod, pen, widestBelow) : podRows(pod, pen, widestBelow)).map(indented);
+  const below = (isInLine ? detailRows(pod, pen, widestBelow) : orState(pod, podRows(pod, pen, widestBelow))).map(
+    indented,
+  );
   const block = lines([isInLine ? separated([name, podWord(pod)]) : name, ...below]);
-  return { ...block, widest: 16, height: Math.max(block.height, isInLine ? 1 : 2) };
+  return { ...block, widest: 16 };
 }
 
 /** Words begin below the name, and a sign stands below the pod's sign. */

@@ -1,6 +1,5 @@
 /** Stations side by side, with the wires between them. A call that gets no wire is named below its caller. */
 import type { Link } from '../../../pictures/facts/thing.ts';
-import { thingsOf } from '../../../pictures/scene/cluster-scene.ts';
 import { shortened } from '../../../words/shortened.ts';
 import { type Block, largest, lines, stacked, total, widestOf, widthsIn } from '../parts/block.ts';
 import { flowed, type Phrase, separated, span } from '../parts/phrase.ts';
@@ -16,6 +15,7 @@ interface Call {
   readonly from: number;
   readonly to: number;
   readonly links: readonly Link[];
+  readonly hasLane: boolean;
 }
 
 export function gapOf({ form }: Pen): number {
@@ -69,7 +69,7 @@ export function shelfOf(stations: readonly Station[], pen: Pen, inlineCount: num
         return before ? before.x + before.width + gap : (areas[index]?.x ?? 0);
       };
       for (const call of calls) {
-        const lane = call.to === call.from + 1 ? undefined : area.y + top - 1 - lanes.indexOf(call.from);
+        const lane = call.hasLane ? area.y + top - 1 - lanes.indexOf(call.from) : undefined;
         wire(sheet, pen, call, stations, areas, { lane, descent: leftOf(call.to) - 3 });
       }
     },
@@ -77,20 +77,22 @@ export function shelfOf(stations: readonly Station[], pen: Pen, inlineCount: num
 }
 
 /** A wire leads only to the right. */
-function callsOf(stations: readonly Station[], { form, scene }: Pen) {
+function callsOf(stations: readonly Station[], { form, outline }: Pen) {
   const calls: Call[] = [];
   const lanes: number[] = [];
   const unwired = stations.map((station, from) => {
-    const leaving = scene.links.filter(
-      (link) => link.kind === 'traffic' && station.callers.includes(link.from) && !station.callers.includes(link.to),
-    );
+    const leaving = station.callers
+      .flatMap((key) => outline.leaving.get(key) ?? [])
+      .filter(({ to }) => !station.callers.includes(to));
     let left = leaving;
     for (let to = from + 1; to < stations.length && left.length > 0 && !station.isShut; to++) {
       const links = leaving.filter((link) => stations[to]?.targets.includes(link.to));
-      const needsLane = to > from + 1 && !lanes.includes(from);
+      const passed = stations.slice(from + 1, to);
+      const hasLane = !passed.every(({ isOpenAbove }) => isOpenAbove);
+      const needsLane = hasLane && !lanes.includes(from);
       if (links.length === 0 || (needsLane && (!form.hasLanes || lanes.length === mostLanes))) continue;
       if (needsLane) lanes.push(from);
-      calls.push({ from, to, links });
+      calls.push({ from, to, links, hasLane });
       left = left.filter((link) => !links.includes(link));
     }
     return left;
@@ -100,14 +102,13 @@ function callsOf(stations: readonly Station[], { form, scene }: Pen) {
 }
 
 /** `─▸ api ╌✗ db` */
-function calleeRows(links: readonly Link[], width: number, { scene }: Pen): Phrase[] {
-  if (links.length === 0) return [];
-  const callees = thingsOf(scene).flatMap(({ key, name }) => {
+function calleeRows(links: readonly Link[], width: number, { outline, scene }: Pen): Phrase[] {
+  const callees = [...new Set(links.map(({ to }) => to))].map((key) => {
     const arrow = arrowOf(
       links.filter(({ to }) => to === key),
       scene,
     );
-    return arrow.length > 0 ? [separated([arrow, [span(shortened(name, longestCallee))]])] : [];
+    return separated([arrow, [span(shortened(outline.names.get(key) ?? '', longestCallee))]]);
   });
   return flowed(callees, width);
 }
@@ -130,6 +131,8 @@ function wire(
   const [caller, target, start, end] = [stations[call.from], stations[call.to], areas[call.from], areas[call.to]];
   if (!caller || !target || !start || !end) return;
   const rise = start.x + start.width + 1;
+  // Its row above the stations that it passes.
+  const passage = lane ?? (call.to > call.from + 1 ? end.y : undefined);
   for (const entry of target.entries(sheet, end, call.links)) {
     const rowOf = ({ from }: Link) => caller.exit(sheet, start, from).y;
     const y = entry.points[0]?.y ?? end.y;
@@ -137,12 +140,12 @@ function wire(
       const links = entry.links.filter((link) => rowOf(link) === row);
       const exit = caller.exit(sheet, start, links[0]?.from ?? '');
       const over =
-        lane === undefined
+        passage === undefined
           ? [{ x: descent, y: exit.y }]
           : [
               { x: rise, y: exit.y },
-              { x: rise, y: lane },
-              { x: descent, y: lane },
+              { x: rise, y: passage },
+              { x: descent, y: passage },
             ];
       pen.wires.push({ links, head: entry.head, points: [exit, ...over, { x: descent, y }, ...entry.points] });
     }

@@ -1,4 +1,5 @@
 /** What the pods of a tier use: sources on their left and chains on their right, or both below them. */
+
 import type { Link, Thing } from '../../../pictures/facts/thing.ts';
 import type { Tier } from '../../../pictures/scene/cluster-scene.ts';
 import type { Point } from '../../canvas.ts';
@@ -8,7 +9,7 @@ import type { Brush } from '../parts/look.ts';
 import { isEmpty, type Phrase, separated, span, twoSpaces, widthOf } from '../parts/phrase.ts';
 import type { Area, Sheet } from '../parts/sheet.ts';
 import { cardOf, isRound, kindOf, pillOf } from '../parts/things.ts';
-import { keysOfCore, podsOfTier } from './core.ts';
+import { keysOfCore, podsOfTier } from './members.ts';
 import { once, type Pen } from './pen.ts';
 import { arrowOf, linksBetween, type Wire } from './wires.ts';
 
@@ -21,8 +22,7 @@ function sideOf(thing: Thing, pen: Pen): Block {
   const form = { isBrief: pen.form.isBrief, widest: widestDetail };
   const details = detailRows(thing, pen, widestDetail);
   const isStack = pen.form.sides === 'stacks';
-  if (!isRound(thing) && (details.length > 0 || !isStack))
-    return cardOf(thing, pen, { ...form, isBrief: isStack && form.isBrief });
+  if (!isRound(thing) && details.length > 0) return cardOf(thing, pen, { ...form, isBrief: isStack && form.isBrief });
   const pill = pillOf(thing, pen, { ...form, isBrief: isStack || form.isBrief });
   const block = lines([
     isStack ? [span(kindOf(thing), 'dim')] : [],

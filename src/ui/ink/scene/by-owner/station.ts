@@ -15,6 +15,8 @@ export interface Station {
   /** The keys at which a wire can leave it, and at which one can arrive. */
   readonly callers: readonly string[];
   readonly targets: readonly string[];
+  /** Its first row is empty, so a wire passes it without a lane. */
+  readonly isOpenAbove?: boolean | undefined;
   /** It has no free right side for a wire to leave by. */
   readonly isShut?: boolean | undefined;
   /** Where a wire from this key begins, once the station is drawn in `area`. */

@@ -1,4 +1,5 @@
 /** A tier: its Services above, its pods in the middle, what they use at their sides, and the wires between these. */
+
 import type { Link } from '../../../pictures/facts/thing.ts';
 import type { Tier } from '../../../pictures/scene/cluster-scene.ts';
 import type { Point } from '../../canvas.ts';
@@ -7,8 +8,8 @@ import { detailRows } from '../parts/details.ts';
 import { separated, twoSpaces, widthOf } from '../parts/phrase.ts';
 import type { Area, Sheet } from '../parts/sheet.ts';
 import { pillOf } from '../parts/things.ts';
-import { coreOf, holdsBus, keysOfCore, podsOfTier } from './core.ts';
-import { allPodsOf } from './owner-box.ts';
+import { coreOf, holdsBus, isCalled } from './core.ts';
+import { allPodsOf, keysOfCore, podsOfTier } from './members.ts';
 import { once, type Pen } from './pen.ts';
 import { trunkWidth } from './pods-in-box.ts';
 import { chainsOf, sideGap, sidesBelow, sourcesOf, wireSides } from './sides.ts';
@@ -27,10 +28,9 @@ export interface TierPlace {
 
 /** The rows above the pods. A tier that is called without a Service has an empty one for that wire. */
 export function headHeightOf(tier: Tier, pen: Pen): number {
-  const { form, scene } = pen;
+  const { form } = pen;
   const keys = keysOfCore(tier);
-  const isCalled = () => scene.links.some(({ kind, to }) => kind === 'traffic' && keys.includes(to));
-  const rows = tier.services.length || Number(isCalled());
+  const rows = tier.services.length || Number(isCalled(tier, pen));
   return rows + Number(rows > 0 && keys.length > 0 && form.hasBus && !holdsBus(tier, pen));
 }
 
@@ -74,6 +74,7 @@ export function tierStation(tier: Tier, pen: Pen, { headHeight, indent }: TierPl
     block,
     callers: [...services, ...keysOfCore(tier)],
     targets: services.length > 0 ? services : keysOfCore(tier),
+    isOpenAbove: headHeight > 0 && headHeightOf(tier, pen) === 0,
     isShut: chains.height > 0 || core.height === 0,
     exit(sheet, area) {
       const { height, width, x, y } = coreIn(area);
@@ -136,9 +137,11 @@ function wireServices(sheet: Sheet, tier: Tier, core: Area, pen: Pen): void {
 }
 
 /** A wire that would bend twice within a few cells runs straight down. */
-function stemOf({ width, x }: Area, [first, ...others]: readonly Point[]): number {
-  const isStraight = first && first.x > x && first.x < x + width - 1 && others.every((each) => each.x <= first.x + 1);
-  return isStraight ? first.x : x + Math.min(Math.floor(width / 2), stemOffset);
+function stemOf({ width, x }: Area, landings: readonly Point[]): number {
+  const usual = x + Math.min(Math.floor(width / 2), stemOffset);
+  const columns = [...new Set(landings.map((each) => each.x))].filter((each) => each > x && each < x + width - 1);
+  const isOnly = landings.every((each) => each.x === landings[0]?.x || each.x === (landings[0]?.x ?? 0) + 1);
+  return columns.find((column) => isOnly || Math.abs(column - usual) <= 2) ?? usual;
 }
 
 /** The wires from a point above the pods down to each pod. Pods that are only counted share one wire to their box. */

@@ -74,7 +74,13 @@ function formsOf(detail: Detail, brush: Brush): Phrase[] {
     case 'file':
       return [separated([named, [span(value === '' ? '' : `"${value}"`, style ?? 'code')]]), named];
     case 'label':
-      return [[isPicked(detail, brush) ? span(`${name}=${value}`, 'bold', 'accent') : span(`${name}=${value}`, style)]];
+      return [
+        [
+          isPicked(detail, brush)
+            ? span(`${name}=${value}`, 'bold', 'accent')
+            : span(name === '' ? value : `${name}=${value}`, style),
+        ],
+      ];
     case 'selector':
       return [[span(`${partWordsIn[brush.scene.language].picks} `, 'dim'), span(pairOf(name, value), style)]];
     case 'value':

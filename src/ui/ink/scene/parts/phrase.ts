@@ -19,6 +19,7 @@ export function span(text: string, ...styles: readonly (Style | undefined)[]): S
 export const space = span(' ');
 export const twoSpaces = span('  ');
 export const wideGap = span('   ');
+export const dot = span(' · ', 'dim');
 
 /** A click on the span opens the X-ray of this id. */
 export function opening(id: string | undefined, text: Span): Span {

@@ -13,6 +13,8 @@ export interface PodForm {
   readonly hasGroup?: boolean | undefined;
   /** It does not stand in the box of its revision, so it has the revision's number while there are two. */
   readonly hasRevision?: boolean | undefined;
+  /** A card without details has the word of its state inside. */
+  readonly isNeverEmpty?: boolean | undefined;
   /** Of a detail. */
   readonly widest?: number | undefined;
 }
@@ -53,6 +55,11 @@ export function podRows(pod: Pod, brush: Brush, widest?: number): Phrase[] {
   return [word, ...detailRows({ ...pod, details: pod.details.filter(({ kind }) => kind !== spare) }, brush, widest)];
 }
 
+/** A row that is kept for the word of a state is not left empty. */
+export function orState(pod: Pod, rows: readonly Phrase[]): readonly Phrase[] {
+  return rows.length > 0 ? rows : [[span(pod.word, 'dim')]];
+}
+
 /** A frame with the pod's name above, its containers and other details inside, and its address below. */
 export function podCard(pod: Pod, brush: Brush, form: PodForm = {}): Block {
   const address = brush.level.details.includes('address')
@@ -64,7 +71,7 @@ export function podCard(pod: Pod, brush: Brush, form: PodForm = {}): Block {
     edge: edgeOf({ ...pod, isMissing: pod.isMissing || isAbsent }, brush.scene, styleOfRevision(pod.revision)),
     title: podName(pod, brush, form, true),
     corner: controlsOn(pod, brush),
-    inside: lines(inside),
+    inside: lines(form.isNeverEmpty ? orState(pod, inside) : inside),
     label: address && detailOf(address, brush),
   });
   return keyed(pod.key, card);

@@ -4,7 +4,7 @@ import { type Block, boxed, keyed, lines } from './block.ts';
 import { controlsOn } from './controls.ts';
 import { detailRows } from './details.ts';
 import { type Brush, edgeOf, markOf, nameOf, stateOf } from './look.ts';
-import { isEmpty, type Phrase, separated, span } from './phrase.ts';
+import { dot, isEmpty, type Phrase, separated, space, span } from './phrase.ts';
 
 /** kubectl's short names. */
 const shortKinds: Readonly<Record<string, string>> = {
@@ -46,14 +46,19 @@ export function statusOf(thing: Thing, { scene }: Brush, { isBrief }: ThingForm 
   return stateOf(isBrief && !isTrouble(thing) ? { ...thing, word: '' } : thing);
 }
 
+/** `Service menu · 2 endpoints`, or `Service menu ✗ no endpoints` */
+export function headingOf(thing: Thing, brush: Brush, form: ThingForm = {}, isFramed = false): Phrase {
+  const hasSign = isTrouble(thing) || !isEmpty(markOf(thing, brush.scene));
+  return separated([titleOf(thing, brush, form, isFramed), statusOf(thing, brush, form)], hasSign ? space : dot);
+}
+
 /** `( Service menu )`, `[ ConfigMap today ]`, or `┆ Secret key ┆` if it is missing. */
 export function pillOf(thing: Thing, brush: Brush, form: ThingForm = {}): Phrase {
   const [left = '', right = ''] = thing.isMissing ? '┆┆' : isRound(thing) ? '()' : '[]';
   const { style } = edgeOf(thing, brush.scene);
   return separated([
     [span(left, style)],
-    titleOf(thing, brush, form),
-    statusOf(thing, brush, form),
+    headingOf(thing, brush, form),
     controlsOn(thing, brush),
     [span(right, style)],
   ]);
@@ -62,10 +67,11 @@ export function pillOf(thing: Thing, brush: Brush, form: ThingForm = {}): Phrase
 /** A frame with the thing's name above, its details inside, and its state below. */
 export function cardOf(thing: Thing, brush: Brush, form: ThingForm = {}): Block {
   const rows = detailRows(thing, brush, form.widest);
-  const status = statusOf(thing, brush, form);
+  const mark = markOf(thing, brush.scene);
+  const status = isEmpty(mark) ? statusOf(thing, brush, form) : [];
   const card = boxed({
     edge: edgeOf(thing, brush.scene),
-    title: titleOf(thing, brush, form, true),
+    title: separated([titleOf(thing, brush, form, true), mark]),
     corner: controlsOn(thing, brush),
     inside: lines(rows.length > 0 ? rows : [status]),
     label: rows.length > 0 ? status : [],

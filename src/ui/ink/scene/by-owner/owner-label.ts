@@ -1,0 +1,66 @@
+/** The words in the lower edge of an owner's box: `Deployment menu · 2/3 ─── wants [−] 3 [+]`, or `ReplicaSet #2 · 1 → 2 · menu:2.0`. */
+import { type DetailKind, isTrouble, type Owner } from '../../../pictures/facts/thing.ts';
+import type { Style } from '../../theme.ts';
+import { type Block, keyed, widthInEdge, writeInEdge } from '../parts/block.ts';
+import { controlsOn } from '../parts/controls.ts';
+import { detailRows } from '../parts/details.ts';
+import { markOf, nameOf, stateOf, stateStyles, styleOfRevision } from '../parts/look.ts';
+import { asManyAsFit, dot, firstThatFits, isEmpty, type Phrase, separated, span } from '../parts/phrase.ts';
+import { kindOf } from '../parts/things.ts';
+import { partWordsIn } from '../parts/words.ts';
+import { allPodsOf } from './members.ts';
+import type { Pen } from './pen.ts';
+
+/**
+ * The name and the first detail of the subject decide the least width. More is written as far as it fits.
+ * @param isPart  it is a ReplicaSet or a Job inside its owner
+ */
+export function labelled(block: Block, owner: Owner, pen: Pen, isPart = false): Block {
+  const { form, level, scene } = pen;
+  const hue = isPart ? styleOfRevision(owner.revision) : undefined;
+  const names = namesOf(owner, pen, isPart, hue);
+  const controls = controlsOn(owner, pen);
+  const saysWants = !isEmpty(controls) && !form.isBrief && owner.wanted !== undefined;
+  const tail = separated([saysWants ? [span(partWordsIn[scene.language].wants, 'dim')] : [], controls]);
+  const asked = isPart || form.isBrief ? [] : level.details.filter((kind) => scene.askedDetails.includes(kind));
+  const least = separated([names.at(-1) ?? [], detailsOf(owner, pen, asked)[0] ?? []], dot);
+  return keyed(owner.key, {
+    width: Math.max(block.width, widthInEdge(least, tail)),
+    height: block.height,
+    draw(sheet, area) {
+      block.draw(sheet, area);
+      const room = area.width - widthInEdge([], tail) - 2;
+      const details = detailsOf(owner, pen, [...scene.askedDetails, ...scene.furtherDetails], hue);
+      const label = asManyAsFit([firstThatFits(names, room), ...details], room, dot);
+      writeInEdge(sheet, { ...area, y: area.y + area.height - 1 }, label, tail);
+    },
+  });
+}
+
+/** @returns the longest first */
+function namesOf(owner: Owner, { form, level, scene }: Pen, isPart: boolean, hue: Style | undefined): Phrase[] {
+  const text = isPart && owner.revision ? `#${owner.revision.number}` : owner.name;
+  const name = separated([nameOf(owner, scene, { hue, text, isFramed: true }), markOf(owner, scene)]);
+  // The pods in it have the signs of its state.
+  const style = isTrouble(owner) ? stateStyles[owner.health] : hue;
+  const word = allPodsOf(owner).total > 0 ? [span(owner.word, style)] : stateOf(owner);
+  return [
+    separated([separated([[span(kindOf(owner), hue ?? 'dim')], name]), word], dot),
+    ...(isPart || form.isBrief ? [separated([name, word])] : []),
+    ...(form.isBrief && level.pods !== 'names' ? [name] : []),
+  ];
+}
+
+/** What its pods show is not repeated. Of a container it has the image, which tells one revision from another. */
+function detailsOf(owner: Owner, pen: Pen, kinds: readonly DetailKind[], hue?: Style): Phrase[] {
+  const { listed } = allPodsOf(owner);
+  const isShownByPods = (kind: DetailKind) =>
+    pen.level.details.includes(kind) && listed.some(({ details }) => details.some((each) => each.kind === kind));
+  const own = kinds.filter((kind) => !isShownByPods(kind));
+  const level = { ...pen.level, details: own.filter((kind) => kind !== 'container'), mostOfKind: 2 };
+  const tag = hue && owner.revision?.tag;
+  const containers = own.includes('container') ? owner.details.filter(({ kind }) => kind === 'container') : [];
+  const images = containers.map(({ value }) => value.replace(/.*\//, ''));
+  const versions = images.length === 0 && tag ? [tag] : images;
+  return [...detailRows(owner, { ...pen, level }), ...versions.map((text) => [span(text, hue ?? 'dim')])];
+}
