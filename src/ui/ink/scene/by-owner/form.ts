@@ -60,7 +60,7 @@ export function formsOf(scene: ByOwnerScene, outline: Outline, hasNames: boolean
 }
 
 /** @returns for each choice that the scene has, its alternatives to the best */
-function savingsOf({ groups }: ByOwnerScene, { called, nested }: Outline, hasNames: boolean): Saving[][] {
+function savingsOf({ groups }: ByOwnerScene, { called, hasPodUses, nested }: Outline, hasNames: boolean): Saving[][] {
   const tiers = groups.flatMap((group) => group.tiers);
   const some = (has: (tier: Tier) => boolean) => tiers.some(has);
   const hasTraffic = called.size > 0 || some(({ services }) => services.length > 0);
@@ -70,7 +70,12 @@ function savingsOf({ groups }: ByOwnerScene, { called, nested }: Outline, hasNam
   const when = (isUseful: boolean, ...savings: Saving[]) => (isUseful ? savings : []);
   return [
     // A wire from the side reaches a single pod only in its own row.
-    when(hasNames, [{ pods: 'rows' }, hasSides && !hasTraffic ? -1 : 5], [{ pods: 'line' }, 6], [{ pods: 'grid' }, 9]),
+    when(
+      hasNames,
+      [{ pods: 'rows' }, hasPodUses && !hasTraffic ? -1 : 5],
+      [{ pods: 'line' }, 6],
+      [{ pods: 'grid' }, 9],
+    ),
     when(nested.size > 0, [{ nest: 'merged' }, isRolling ? 12 : 4]),
     when(
       groups.some(({ entrance, visitors }) => entrance.length + visitors.length > 0),

@@ -85,8 +85,7 @@ function piecesOf(group: Group, brush: Brush, wording: Wording): Piece[] {
       ? []
       : [{ group, phrase, keys: things.map(({ key }) => key), weight: weight + weightOf(things, brush) }];
   const [strip, answer] = wording === 'least' ? [6, 10] : [8, 16];
-  return [
-    ...(frame ? piece([frame], [...titleOf(frame, brush, form), span(':', 'dim')], 2) : []),
+  const [first, ...others] = [
     ...visitors.flatMap((each) =>
       piece([each], visitorInRow(each, brush, strip, form.isBrief && each.visits.length > 0 ? 0 : answer), 1),
     ),
@@ -106,6 +105,10 @@ function piecesOf(group: Group, brush: Brush, wording: Wording): Piece[] {
       ];
     }),
   ];
+  if (!frame) return first ? [first, ...others] : [];
+  // The name of a frame stays with what it holds.
+  const phrase = separated([[...titleOf(frame, brush, form), span(':', 'dim')], first?.phrase ?? []]);
+  return [{ group, keys: [], weight: 2, ...first, phrase }, ...others];
 }
 
 /** A cause weighs most, then a trouble, then what the last command has touched. */

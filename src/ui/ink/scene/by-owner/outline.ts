@@ -10,6 +10,8 @@ export interface Outline {
   readonly called: ReadonlySet<string>;
   /** By a key, the traffic that leaves it. */
   readonly leaving: ReadonlyMap<string, readonly Link[]>;
+  /** A source or a chain is linked to single pods. */
+  readonly hasPodUses: boolean;
   readonly names: ReadonlyMap<string, string>;
 }
 
@@ -20,6 +22,8 @@ export function outlineOf(scene: ByOwnerScene): Outline {
   const traffic = scene.links.filter(({ kind }) => kind === 'traffic');
   const leaving = new Map<string, Link[]>();
   for (const link of traffic) leaving.set(link.from, [...(leaving.get(link.from) ?? []), link]);
+  const things = thingsOf(scene);
+  const pods = new Set(things.flatMap(({ key, shape }) => (shape === 'pod' ? key : [])));
   const nested = scene.groups.flatMap((group) =>
     group.tiers.flatMap((tier) => tier.owners.filter((owner) => isNested(owner, tier, group, scene))),
   );
@@ -27,7 +31,8 @@ export function outlineOf(scene: ByOwnerScene): Outline {
     nested: new Set(nested.map(({ key }) => key)),
     called: new Set(traffic.map(({ to }) => to)),
     leaving,
-    names: new Map(thingsOf(scene).map(({ key, name }) => [key, name])),
+    hasPodUses: scene.links.some(({ from, kind, to }) => kind === 'use' && (pods.has(from) || pods.has(to))),
+    names: new Map(things.map(({ key, name }) => [key, name])),
   };
 }
 

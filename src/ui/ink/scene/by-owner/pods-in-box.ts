@@ -51,11 +51,12 @@ export function podsBlock(pods: Pods, pen: Pen, seating: Seating): Block {
   return stacked([beside(equal.slice(0, across), 2), beside(equal.slice(across), 2)]);
 }
 
-/** Of many pods, those in trouble and those that the last command has touched keep their names. */
+/** A pod that does not exist yet has no name. Of many pods, those in trouble and those that the last command has touched keep their names. */
 function namedOf({ listed, total }: Pods, { scene }: Pen): readonly Pod[] {
-  if (total <= mostNamed) return listed;
+  const nameable = listed.filter(({ name }) => name !== '');
+  if (total <= mostNamed) return nameable;
   const weight = (pod: Pod) => Number(isTrouble(pod)) * 2 + Number(emphasisOf(pod.key, scene) !== undefined);
-  const kept = listed.toSorted((a, b) => weight(b) - weight(a)).slice(0, 4);
+  const kept = nameable.toSorted((a, b) => weight(b) - weight(a)).slice(0, 4);
   return listed.filter((pod) => kept.includes(pod));
 }
 

@@ -8,7 +8,7 @@ import { detailRows } from '../parts/details.ts';
 import type { Brush } from '../parts/look.ts';
 import { isEmpty, type Phrase, separated, span, twoSpaces, widthOf } from '../parts/phrase.ts';
 import type { Area, Sheet } from '../parts/sheet.ts';
-import { cardOf, isRound, kindOf, pillOf } from '../parts/things.ts';
+import { cardOf, isRound, kindOf, pillOf, type ThingForm } from '../parts/things.ts';
 import { keysOfCore, podsOfTier } from './members.ts';
 import { once, type Pen } from './pen.ts';
 import { arrowOf, linksBetween, type Wire } from './wires.ts';
@@ -17,9 +17,14 @@ import { arrowOf, linksBetween, type Wire } from './wires.ts';
 export const sideGap = 5;
 const widestDetail = 34;
 
+/** A plain box says nothing without its kind, so it keeps it as long as pods keep their names. */
+function formOf({ shape }: Thing, { form, level }: Pen): ThingForm {
+  return { isBrief: form.isBrief && (shape !== 'other' || level.pods !== 'names') };
+}
+
 /** Its wires run in its second row, and end at the area of its key. */
 function sideOf(thing: Thing, pen: Pen): Block {
-  const form = { isBrief: pen.form.isBrief, widest: widestDetail };
+  const form = { ...formOf(thing, pen), widest: widestDetail };
   const details = detailRows(thing, pen, widestDetail);
   const isStack = pen.form.sides === 'stacks';
   if (!isRound(thing) && details.length > 0) return cardOf(thing, pen, { ...form, isBrief: isStack && form.isBrief });
@@ -141,7 +146,7 @@ export function sidesBelow(tier: Tier, pen: Pen): Block {
 }
 
 function chainInRow(chain: readonly Thing[], start: readonly string[], pen: Pen): Block {
-  const row = chainPhrase(chain, start, pen, (thing) => pillOf(thing, pen, pen.form));
+  const row = chainPhrase(chain, start, pen, (thing) => pillOf(thing, pen, formOf(thing, pen)));
   const details = chain
     .flatMap((thing) => detailRows(thing, pen, widestDetail))
     .map((each) => [span('     '), ...each]);
