@@ -5,7 +5,7 @@ import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { accessOf } from '../../../../src/ui/pictures/facts/objects/access.ts';
 import { objectThingOf } from '../../../../src/ui/pictures/facts/objects/object-of.ts';
 import { chainOf, usesOf } from '../../../../src/ui/pictures/facts/objects/references.ts';
-import { useLinksOf } from '../../../../src/ui/pictures/facts/objects/use-links.ts';
+import { linksOfUse } from '../../../../src/ui/pictures/facts/objects/use-links.ts';
 import { justDeletedPods } from '../../../../src/ui/pictures/facts/pods/ages.ts';
 import { podOf } from '../../../../src/ui/pictures/facts/pods/pod-of.ts';
 import type { Detail, Thing } from '../../../../src/ui/pictures/facts/thing.ts';
@@ -40,7 +40,7 @@ async function open(cluster = 'single') {
   const things = (targets: readonly string[], focus?: Focus) =>
     targets.map((target) => objectThingOf(subject(focus), target));
   const linksBetween = (drawn: readonly Thing[], focus?: Focus) =>
-    useLinksOf(subject(focus), drawn).map(
+    linksOfUse(subject(focus), drawn).map(
       ({ from, health, to }) => `${from.split('/').at(-1)} ${health} ${to.split('/').at(-1)}`,
     );
   return {

@@ -14,7 +14,7 @@ import { objectWordsIn } from './words.ts';
 type Drawn = ReadonlyMap<string, Thing>;
 
 /** @returns the links of kind `use` between these things */
-export function useLinksOf(subject: Subject, things: readonly Thing[]): Link[] {
+export function linksOfUse(subject: Subject, things: readonly Thing[]): Link[] {
   const drawn: Drawn = new Map(things.map((thing) => [thing.key, thing]));
   const all = subject.focus?.isSecret
     ? things.flatMap((thing) => (thing.shape === 'claim' ? referenceLinksOf(subject, thing, drawn) : []))

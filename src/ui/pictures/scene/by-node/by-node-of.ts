@@ -7,7 +7,7 @@ import { kubectlOf } from '../../facts/machines/kubectl.ts';
 import { networkLinksOf } from '../../facts/machines/network.ts';
 import { hasOwnScheduler } from '../../facts/machines/nodes.ts';
 import { otherProgramsOf } from '../../facts/machines/parts.ts';
-import { useLinksOf } from '../../facts/objects/use-links.ts';
+import { linksOfUse } from '../../facts/objects/use-links.ts';
 import { lackingPodsOf } from '../../facts/pods/owner-of.ts';
 import { podsOf, podThingsOf, unlistedPodsOf } from '../../facts/pods/pod-of.ts';
 import { type ControlPlane, type DetailKind, isFault, type NodeBox } from '../../facts/thing.ts';
@@ -84,7 +84,7 @@ export function byNodeOf(subject: Subject): ByNodeScene {
   };
   const things = thingsOf(scene);
   const keys = new Set(things.map(({ key }) => key));
-  const links = [...network, ...traffic.links, ...useLinksOf(subject, things)];
+  const links = [...network, ...traffic.links, ...linksOfUse(subject, things)];
   return { ...scene, links: links.filter(({ from, to }) => keys.has(from) && keys.has(to)) };
 }
 

@@ -2,7 +2,7 @@
 
 import { accessOf } from '../../facts/objects/access.ts';
 import { objectThingOf } from '../../facts/objects/object-of.ts';
-import { useLinksOf } from '../../facts/objects/use-links.ts';
+import { linksOfUse } from '../../facts/objects/use-links.ts';
 import { noPods, type Thing } from '../../facts/thing.ts';
 import { type Caller, callersOf, entranceThingOf, trafficOf } from '../../facts/traffic/traffic-of.ts';
 import type { Subject } from '../../subject/subject.ts';
@@ -49,7 +49,7 @@ export function byOwnerOf(subject: Subject): ByOwnerScene {
     kind: 'byOwner',
     language: subject.language,
     groups,
-    links: [...traffic.links, ...useLinksOf(subject, things)].filter(({ from, to }) => keys.has(from) && keys.has(to)),
+    links: [...traffic.links, ...linksOfUse(subject, things)].filter(({ from, to }) => keys.has(from) && keys.has(to)),
     trips: traffic.trips,
     notes: notesOf(subject, groups, leftOut),
     attention: noAttention,
