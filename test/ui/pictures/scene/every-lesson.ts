@@ -4,9 +4,11 @@ import { expect } from 'vitest';
 import type { Lesson } from '../../../../src/lessons/format/lesson/lesson.ts';
 import { isHypothesis } from '../../../../src/lessons/run/verdicts.ts';
 import { LANGUAGES } from '../../../../src/sim/lib/language.ts';
-import { drawScene, drawSceneRow, sceneSize } from '../../../../src/ui/ink/scene/draw-scene.ts';
+import { drawScene } from '../../../../src/ui/ink/scene/draw-scene.ts';
 import { createTheme } from '../../../../src/ui/ink/theme.ts';
-import { placesOf, type Scene } from '../../../../src/ui/pictures/scene/scene.ts';
+import { isTrouble, type Thing } from '../../../../src/ui/pictures/facts/thing.ts';
+import { thingsOf } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
+import { isOfCluster, type Scene } from '../../../../src/ui/pictures/scene/scene.ts';
 import type { ClusterProvider } from '../../../../src/ui/tutor/live-cluster/cluster-provider.ts';
 import type { LessonView } from '../../../../src/ui/tutor/modes/lesson/view/step-view.ts';
 import { cells } from '../../../../src/ui/words/line.ts';
@@ -14,29 +16,34 @@ import { cells } from '../../../../src/ui/words/line.ts';
 const theme = createTheme({ hasColour: true, isAscii: false });
 const [red, yellow] = ['\x1b[31m', '\x1b[33m'];
 
-const dashed = '┆';
+/** The scene's room at 80×24 with a long output and with a short one, and in a large window. */
+const rooms = [
+  { width: 78, height: 1 },
+  { width: 78, height: 6 },
+  { width: 118, height: 18 },
+] as const;
 
-const linesOf = (scene: Scene) => drawScene(scene, theme).map(({ text }) => text);
+const linesOf = (scene: Scene, room: (typeof rooms)[number] = rooms[1]) =>
+  drawScene(scene, { ...room, theme }).map(({ text }) => text);
 
-/** The strip of requests tells the past, so it may keep its failures. */
-function presentOf(scene: Scene): string {
-  if (scene.kind !== 'path') return linesOf(scene).join('\n');
-  const paths = scene.paths.map((path) => ({ ...path, visitor: path.visitor && { ...path.visitor, visits: [] } }));
-  return linesOf({ ...scene, paths }).join('\n');
-}
+const drawnThingsOf = (scene: Scene): Thing[] => (isOfCluster(scene) ? thingsOf(scene) : []);
 
-/** In both languages, the scene has one of its sizes and cuts no word. Only a name may show a gap. */
+/** In both languages, the scene fits each room and draws nothing twice. */
 export function expectSceneFits(cluster: ClusterProvider): void {
   for (const language of LANGUAGES) {
     const scene = cluster.scene(language);
-    const lines = linesOf(scene);
-    const drawn = lines.join('\n');
-    expect([0, 1, sceneSize.height], drawn).toContain(lines.length);
-    for (const line of [...lines, drawSceneRow(scene, sceneSize.width, theme)?.text ?? ''])
-      expect(cells(line), drawn).toBeLessThanOrEqual(sceneSize.width);
-    // The last row of a close-up may quote a server's message, which has any length and is cut between words.
-    const own = scene?.kind === 'closeUp' ? drawn.replace(/(╰.*) …/, '$1') : drawn;
-    expect(own).not.toMatch(/[a-zá-ú ]…(?![-\w])|undefined|NaN/);
+    const keys = drawnThingsOf(scene).map(({ key }) => key);
+    expect(keys).toEqual([...new Set(keys)]);
+    for (const room of isOfCluster(scene) ? rooms : rooms.slice(0, 2)) {
+      const lines = linesOf(scene, room);
+      const drawn = lines.join('\n');
+      expect(lines.length, drawn).toBeLessThanOrEqual(room.height);
+      if (isOfCluster(scene)) expect(lines.length).toBeGreaterThan(0);
+      for (const line of lines) expect(cells(line), drawn).toBeLessThanOrEqual(room.width);
+      expect(drawn).not.toMatch(/undefined|NaN/);
+      // The last row of a close-up may quote a server's message, which has any length and is cut between words.
+      if (!isOfCluster(scene)) expect(drawn.replace(/(╰.*) …/, '$1')).not.toMatch(/[a-zá-ú ]…(?![-\w])/);
+    }
   }
 }
 
@@ -66,49 +73,52 @@ const beginWell = [
 /** A repair that has a scene begins with a mark that is not green, and each thing in it can be opened. */
 export function expectSceneShowsSymptom(lesson: Lesson, cluster: ClusterProvider): void {
   const scene = cluster.scene('en');
-  const drawn = presentOf(scene);
-  if (scene.kind !== 'empty' && !beginWell.includes(lesson.id))
-    expect(
-      [red, yellow, dashed].some((mark) => drawn.includes(mark)),
-      drawn,
-    ).toBe(true);
-  // A close-up has ticks of its own, such as for a node that passes the filters.
-  if (scene.kind === 'closeUp') expect(scene.notes.map(({ moment }) => moment)).not.toContain('mended');
-  else expect(drawn).not.toContain('✓');
-  for (const { id, isMissing } of placesOf(scene))
+  const drawn = linesOf(scene).join('\n');
+  const things = drawnThingsOf(scene);
+  const isMarked = [red, yellow].some((mark) => drawn.includes(mark));
+  const hasSymptom = [...things, ...scene.notes].some(isTrouble) || things.some(({ isMissing }) => isMissing);
+  if (scene.kind !== 'empty' && !beginWell.includes(lesson.id)) expect(isMarked || hasSymptom, drawn).toBe(true);
+  expect(scene.notes.map(({ moment }) => moment)).not.toContain('mended');
+  for (const { id, isMissing } of things)
     if (id !== undefined && !isMissing) expect(cluster.inspect(id), id).toBeDefined();
 }
 
 export function expectSceneShowsRepair(cluster: ClusterProvider): void {
   for (const language of LANGUAGES) {
-    const scene = cluster.scene(language);
-    expect(presentOf(scene)).toContain('✓');
-    // A close-up has ticks of its own.
-    if (scene.kind === 'closeUp') expect(scene.notes.map(({ moment }) => moment)).toContain('mended');
+    const own = cluster.scene(language);
+    expect(own.notes.map(({ moment }) => moment)).toContain('mended');
+    expect(linesOf(own).join('\n')).toContain('✓');
     // In a healthy cluster too, the scheduler's filter rejects nodes, and the API server and etcd list what they refused earlier.
-    const closeUp = scene.kind === 'closeUp' ? scene.closeUp : undefined;
+    const closeUp = own.kind === 'closeUp' ? own.closeUp : undefined;
     const hasRefusals =
       closeUp?.of === 'scheduler' ||
       closeUp?.of === 'apiServer' ||
       (closeUp?.of === 'etcd' && closeUp.topic === 'revisions');
-    expect(presentOf(cluster.scene(language, hasRefusals))).not.toContain(red);
+    const scene = cluster.scene(language, hasRefusals);
+    // The strip of requests tells the past, so it may keep its failures.
+    if (!isOfCluster(scene)) expect(linesOf(scene).join('\n')).not.toContain(red);
+    else expect([...thingsOf(scene), ...scene.links].filter(({ health }) => health === 'broken')).toEqual([]);
   }
 }
 
-/** The drawing without what `kubectl get` prints: the symptom notes, and the column READY. */
-function beyondSymptom(scene: Scene): string {
-  const notes = scene.notes.filter(({ moment }) => moment !== 'symptom');
-  return presentOf({ ...scene, notes }).replace(/ \d+\/\d+/g, '');
-}
-
-/** While the learner is asked for a suspect, neither scene has a cause, the wire at which requests end, or evidence beyond the symptom. */
+/** While the learner is asked for a suspect, neither arrangement has a cause, a wire to a pod, a broken link, or evidence beyond the symptom. */
 export function expectSceneHidesAnswer(lesson: Lesson, view: LessonView, cluster: ClusterProvider): void {
   const ask = lesson.steps[view.stepIndex]?.ask;
   if (!ask || !isHypothesis(ask) || view.question?.chosen !== undefined || view.isSolved) return;
   for (const scene of [cluster.scene('en'), cluster.scene('en', true)]) {
     expect(scene.notes.filter(({ moment }) => moment === 'cause')).toEqual([]);
     for (const evidence of ask.evidence) expect(beyondSymptom(scene)).not.toContain(evidence);
-    const tiers = scene.kind === 'path' ? scene.paths.flatMap((path) => path.tiers) : [];
-    expect(tiers.filter(({ wire }) => wire === 'broken')).toEqual([]);
+    const links = isOfCluster(scene) ? scene.links : [];
+    expect(links.filter(({ from, kind }) => kind === 'traffic' && from.startsWith('service/'))).toEqual([]);
+    expect(links.filter(({ health, kind }) => kind === 'traffic' && health === 'broken')).toEqual([]);
   }
+}
+
+/** The words of a scene without what `kubectl get` prints: the names, the states and the notes on symptoms. */
+function beyondSymptom(scene: Scene): string {
+  const details = drawnThingsOf(scene).flatMap((thing) => thing.details);
+  return [
+    ...scene.notes.flatMap(({ moment, text }) => (moment === 'symptom' ? [] : text)),
+    ...details.flatMap(({ name, value, word = '' }) => [`${name}=${value}`, `${name}: ${value}`, word]),
+  ].join('\n');
 }

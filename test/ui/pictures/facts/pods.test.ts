@@ -1,0 +1,148 @@
+import { expect, test } from 'vitest';
+import { ownerThingOf } from '../../../../src/ui/pictures/facts/pods/owner-of.ts';
+import { podOf, podsOf, revisionOf, unlistedPodsOf } from '../../../../src/ui/pictures/facts/pods/pod-of.ts';
+import type { DetailKind, Pod, Thing } from '../../../../src/ui/pictures/facts/thing.ts';
+import { podsOfEntry, workloadNamed } from '../../../../src/ui/pictures/subject/workloads.ts';
+import { boxesOf } from '../scene/outline.ts';
+import { lessonOf, openCluster } from '../scene/path-cluster.ts';
+
+const create = (manifest: string) => `kubectl apply -f - <<< '${manifest}'`;
+const workload = (kind: string, name: string, image: string, labels: string) =>
+  create(`{ apiVersion: apps/v1, kind: ${kind}, metadata: { name: ${name} }, spec: { selector: { matchLabels: { ${labels} } },
+    template: { metadata: { labels: { ${labels} } }, spec: { containers: [{ name: main, image: "${image}" }] } } } }`);
+
+const rowsOf = ({ details }: Thing, kind: DetailKind) =>
+  details.flatMap((each) => (each.kind === kind ? [each.name, each.value, each.word].filter(Boolean).join(' ') : []));
+
+async function open() {
+  const cluster = await openCluster();
+  const { subject, world } = cluster;
+  return {
+    ...cluster,
+    async owner(target: string, isSecret = false) {
+      const object = workloadNamed(world, target);
+      if (!object) throw new Error(`${target} does not exist`);
+      return ownerThingOf(await subject(lessonOf([target]), isSecret), object);
+    },
+    async pod(target: string, isSecret = false, ...entries: string[]) {
+      const [object] = podsOfEntry(world, target);
+      if (!object) throw new Error(`${target} does not exist`);
+      return podOf(await subject(lessonOf([target, ...entries]), isSecret), object);
+    },
+  };
+}
+
+test('a rollout has two ReplicaSets with a hue each, and a rollback brings the first hue back', async () => {
+  const { owner, run, subject, type, world } = await open();
+  const hues = async () => (await owner('deployment/web')).owners.map(({ revision }) => revision?.hue);
+  await run('kubectl create deployment web --image=nginx:1.27 --replicas=2');
+  const before = await owner('deployment/web');
+  const [first] = before.owners[0]?.pods.listed ?? [];
+  expect(boxesOf(before)).toEqual(['1:1.27 2/2 ready ready']);
+  expect(first).toMatchObject({ group: 'web', name: expect.stringMatching(/^\w{5}$/), revision: { hue: undefined } });
+  await type('kubectl set image deployment/web nginx=nginx:1.28');
+  world.advance(300_000);
+  expect(boxesOf(await owner('deployment/web'))).toEqual(['1:1.27 2/2 ready ready', '2:1.28 0 → 1 starting']);
+  expect(boxesOf(await owner('deployment/web', true))).toEqual(['1: 2/2 ready ready', '2: 0 → 1 starting']);
+  expect(await hues()).toEqual([0, 1]);
+  await type('kubectl rollout status deployment/web', 'sleep 3');
+  expect(boxesOf(await owner('deployment/web'))).toEqual(['1:1.27 0/0 gone gone', '2:1.28 2/2 ready ready']);
+  await run();
+  expect(await hues()).toEqual([1]);
+  expect(revisionOf(await subject(), first?.key ?? '')).toEqual({ number: 1, hue: 0, tag: '1.27' });
+  await type('kubectl rollout undo deployment/web', 'sleep 0.3');
+  expect((await owner('deployment/web')).owners[0]?.revision).toEqual({ number: 3, hue: 0, tag: '1.27' });
+  await run('sleep 60');
+  expect(await hues()).toEqual([undefined]);
+});
+
+test('StatefulSets and DaemonSets have revisions, and so have the workloads behind one Service', async () => {
+  const { owner, pod, run } = await open();
+  for (const kind of ['StatefulSet', 'DaemonSet']) {
+    const target = `${kind.toLowerCase()}/db`;
+    await run(workload(kind, 'db', 'nginx:1.27', `app: ${kind}`));
+    await run(
+      `kubectl patch ${target} -p '{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}'`,
+      `kubectl set image ${target} main=nginx:1.28`,
+    );
+    expect((await owner(target)).revision, kind).toEqual({ number: 2, hue: 1, tag: '1.28' });
+    expect((await pod(target)).revision, kind).toEqual({ number: 1, hue: 0, tag: '1.27' });
+  }
+  await run(workload('Deployment', 'old', 'nginx:1.27', 'app: web, slot: old'));
+  await run(workload('Deployment', 'new', 'nginx:1.28', 'app: web, slot: new'), 'kubectl expose deploy old --port=80');
+  const second = { number: 2, hue: 1, tag: '1.28' };
+  expect((await pod('deployment/new')).revision).toEqual(second);
+  await run('kubectl expose deploy new --port=80');
+  expect((await pod('deployment/new')).revision).toEqual({ number: 1, hue: undefined, tag: '1.28' });
+  await run('kubectl set selector service old app=web');
+  expect((await pod('deployment/new')).revision).toEqual(second);
+  expect((await pod('deployment/new', true)).revision).toEqual({ number: 1, hue: undefined, tag: '' });
+});
+
+test('a pod shows its containers, labels, probes and resources, and none of them while the cause is secret', async () => {
+  const { pod, run } = await open();
+  await run(
+    create(`{ apiVersion: v1, kind: Pod, metadata: { name: web, labels: { app: web, pod-template-hash: x } }, spec: {
+      initContainers: [{ name: first, image: "busybox:1.36", command: ["true"] }],
+      containers: [{ name: web, image: "nginx:1.27", resources: { requests: { memory: 32Mi }, limits: { memory: 64Mi } },
+        readinessProbe: { httpGet: { path: /ready, port: 80 } }, livenessProbe: { tcpSocket: { port: 80 } } }] } }`),
+    'kubectl run bare --image=nginx:1.27',
+  );
+  const web = await pod('pod/web');
+  expect(web).toMatchObject({ name: 'web', group: '', lifecycle: 'unready', health: 'warning' });
+  expect(rowsOf(web, 'container')).toEqual(['web nginx:1.27', 'first busybox:1.36 init']);
+  expect(rowsOf(web, 'label')).toEqual(['app web']);
+  expect(rowsOf(web, 'probe')).toEqual(['readiness GET /ready fails', 'liveness TCP 80 passes']);
+  expect(rowsOf(web, 'resource')).toEqual([
+    'memory 32Mi reserved',
+    expect.stringMatching(/^memory \d+Mi of 64Mi used$/),
+  ]);
+  expect((await pod('pod/web', true)).details.map(({ kind }) => kind)).toEqual(['node']);
+  expect(rowsOf(await pod('pod/bare'), 'probe')).toEqual([]);
+  expect(rowsOf(await pod('pod/bare', false, 'probes'), 'probe')).toEqual(['no probes']);
+});
+
+test('a pod is never green while no container runs, and a container that outlives its kubelet stays', async () => {
+  const { owner, pod, run, subject, type } = await open();
+  await run('kubectl create deployment web --image=nginx:1.27', 'kubectl run lone --image=nginx:1.27');
+  await type('ssh node-1 systemctl stop kubelet', 'kubectl delete pod lone --force');
+  expect(await pod('deployment/web')).toMatchObject({ lifecycle: 'ready', word: 'still running' });
+  await run();
+  expect(unlistedPodsOf(await subject())).toMatchObject([{ name: 'lone', health: 'warning', word: 'still running' }]);
+  expect(unlistedPodsOf(await subject(lessonOf([]), true))).toEqual([]);
+  await run('ssh node-1 systemctl start kubelet');
+  await type('ssh cp-1 mv /etc/kubernetes/manifests/kube-apiserver.yaml /root', 'sleep 5', 'fault inject power node-1');
+  expect(await pod('deployment/web')).toMatchObject({ lifecycle: 'gone', word: 'no power' });
+  expect(await pod('deployment/web', true)).toMatchObject({ lifecycle: 'ready' });
+  await run('fault heal power node-1', 'sleep 30');
+  expect(await pod('deployment/web')).toMatchObject({ lifecycle: 'failing', word: 'not running' });
+  expect(await owner('deployment/web')).toMatchObject({ health: 'broken', word: '0/1' });
+});
+
+test('a Job counts its completions, and a CronJob has its latest Jobs and its next run', async () => {
+  const { owner, run } = await open();
+  await run(`kubectl create cronjob tick --image=busybox:1.36 --schedule='* * * * *' -- true`, 'sleep 120');
+  const cronJob = await owner('cronjob/tick');
+  expect(boxesOf(cronJob).slice(0, 2)).toEqual(['1/1 done', '1/1 done']);
+  expect(rowsOf(cronJob, 'remark')).toEqual([expect.stringMatching(/^next run in \d+ s$/)]);
+  expect((await owner('cronjob/tick', true)).details).toEqual([]);
+});
+
+test('of many pods a box lists some, and among them those in trouble', () => {
+  const podNamed = (index: number): Pod => {
+    const state = index === 70 ? ({ lifecycle: 'failing', health: 'broken' } as const) : undefined;
+    const names = { key: `${index}`, name: `${index}`, kind: 'Pod', group: '', node: '', word: '', details: [] };
+    return { ...names, shape: 'pod', lifecycle: 'ready', health: 'good', ...state };
+  };
+  const { counts, listed, total } = podsOf(
+    Array.from({ length: 100 }, (_, index) => podNamed(index)),
+    900,
+  );
+  expect(listed.map(({ name }) => name).slice(-3)).toEqual(['21', '22', '70']);
+  expect(counts.map(({ count, lifecycle }) => `${count} ${lifecycle}`)).toEqual([
+    '99 ready',
+    '1 failing',
+    '900 wanted',
+  ]);
+  expect(total).toBe(1_000);
+});

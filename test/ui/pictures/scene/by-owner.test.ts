@@ -1,0 +1,213 @@
+import { expect, test } from 'vitest';
+import type { Predicate } from '../../../../src/lessons/format/task/goal.ts';
+import { thingsOf } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
+import { componentOf } from '../../../../src/ui/pictures/scene/component-of.ts';
+import { describeScene } from '../../../../src/ui/pictures/scene/describe-scene.ts';
+import { isOfCluster } from '../../../../src/ui/pictures/scene/scene.ts';
+import { sceneOf } from '../../../../src/ui/pictures/scene/scene-of.ts';
+import { subjectOf } from '../../../../src/ui/pictures/subject/subject.ts';
+import { inspect } from '../../../../src/ui/pictures/xray/inspect.ts';
+import { outlineOf } from './outline.ts';
+import { focusOn, lessonOf, openCluster } from './path-cluster.ts';
+
+const web = 'kubectl create deployment web --image=nginx:1.27 --replicas=2';
+const client = 'kubectl run client --image=busybox:1.36 -- sleep infinity';
+const threeReady: Predicate = { kind: 'podsReady', namespace: 'default', selector: 'app=web', count: 3 };
+const create = (manifest: string) => `kubectl create -f - <<< '${manifest}'`;
+
+const tier = (name: string, rest = '') => [
+  `kubectl create deployment ${name} --image=nginx:1.27 ${rest}`,
+  `kubectl expose deployment ${name} --port=80 ${rest}`,
+];
+
+test('a Service stands above the workload that it is meant for, and above the others that it picks once that is no secret', async () => {
+  const { line, run } = await openCluster();
+  const lesson = lessonOf(['pod/client', 'service/web']);
+  const both = async () => [await line(lesson, true), await line(lesson)];
+  await run(web, client, 'kubectl expose deployment web --port=80 --selector=app=wbe');
+  expect(await both()).toEqual(['client → (web)[web 2/2]', 'client → (web)[web 2/2]']);
+  await run('kubectl run green --image=nginx:1.27 -l app=wbe');
+  expect(await both()).toEqual(['client → (web)[web 2/2]', 'client → (web)[web 2/2]<green>']);
+  await run('kubectl delete service web', 'kubectl create service externalname web --external-name=web.example');
+  expect(await both()).toEqual(['client → (web)', 'client → (web)']);
+});
+
+test('a box counts as kubectl does, and shows the status of its worst pod also while the cause is secret', async () => {
+  const { line, run, type, world } = await openCluster();
+  const lesson = lessonOf([], [threeReady]);
+  await type(web);
+  world.advance(300_000);
+  expect(await line(lesson)).toBe('[web 0/2]');
+  await run();
+  expect(await line(lesson)).toBe('[web 2/2]');
+  await run(
+    `kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","image":"own:1","imagePullPolicy":"Never"}]}}}}'`,
+  );
+  expect(await line(lesson, true)).toBe('[web 2/2]; web: ✗ 1 ErrImageNeverPull');
+  await run('kubectl rollout undo deployment web', 'kubectl create quota few --hard=pods=2', 'sleep 5');
+  await run('kubectl scale deployment web --replicas=5');
+  expect(await line(lesson, true)).toBe('[web 2/5]; web: ▲ 3 not created');
+  await run('kubectl scale deployment web --replicas=0');
+  expect(await line(lesson, true)).toBe('[web 0/0]; web: ▲ no pods');
+});
+
+test('a URL leads through its Ingress first to the Service of the longest path', async () => {
+  const { line, type } = await openCluster();
+  await type('kubectl create ingress shop --rule="shop.example/*=front:80" --rule="shop.example/cart*=cart:80"');
+  const lesson = lessonOf(['laptop', 'http://shop.example/cart/1']);
+  expect(await line(lesson)).toBe('laptop → (shop) → (cart?) → (front?)');
+  expect(await line(lesson, true)).toBe('laptop → (shop)');
+});
+
+test('a claim leads to the volume that it is meant for', async () => {
+  const { line, run } = await openCluster();
+  const data = (kind: string, spec: string) =>
+    create(`{ apiVersion: v1, kind: ${kind}, metadata: { name: data }, spec: { ${spec} } }`);
+  const claim = (mode: string) =>
+    data('PersistentVolumeClaim', `accessModes: [${mode}], resources: { requests: { storage: 1Gi } }`);
+  await run(
+    data('PersistentVolume', 'accessModes: [ReadWriteOnce], capacity: { storage: 1Gi }, hostPath: { path: /data }'),
+    claim('ReadWriteMany'),
+  );
+  expect(await line(lessonOf(['pvc/data']))).toBe('+data+data');
+  expect(await line(lessonOf(['deployment/web', 'pvc/data']))).toBe('[web? does not exist] +data+data');
+});
+
+test('while the learner builds, what is missing is a dashed place and no fault', async () => {
+  const { line, run, scene } = await openCluster();
+  const learning = (...picture: string[]) => lessonOf(picture, [], { mode: 'learn' });
+  const lesson = learning('pod/cache', 'deployment/web', 'configmap/day', 'namespace/shop');
+  expect(await line(lesson)).toBe('<cache?> → day?>[web? not there yet] | shop?{}');
+  const empty = await scene(lesson);
+  expect(isOfCluster(empty) && new Set(thingsOf(empty).map(({ health }) => health))).toEqual(new Set(['off']));
+  await run(web, client, 'kubectl set env deployment/web URL=http://shop');
+  expect(await line(learning('labels'))).toBe('[web 2/2] → <client>');
+  expect(await line(learning('env/web/URL'))).toBe('(DNS) → [web 2/2] → (shop?)');
+  expect(await line(learning('file/web.yaml', 'deployment/web'))).toBe('web.yaml?>[web 2/2]');
+  expect(await scene(learning('deployment/web', 'probes', 'pvc/data'))).toMatchObject({
+    askedDetails: ['probe', 'file', 'mount'],
+  });
+});
+
+test('a lesson adds what the learner has touched, in the order of the first touch, unless the cause is secret', async () => {
+  const { run, subject, type, world } = await openCluster();
+  await run(web, 'kubectl run old --image=nginx:1.27');
+  const beganAtUs = world.now;
+  const line = async (isSecret = false) => {
+    const focus = await focusOn(world, lessonOf(['deployment/web']), isSecret);
+    return outlineOf(sceneOf({ ...(await subject(focus.lesson)), focus: { ...focus, beganAtUs } }));
+  };
+  expect(await line()).toBe('[web 2/2]');
+  await run(
+    'kubectl create job once --image=busybox:1.36 -- true',
+    'kubectl create configmap day --from-literal=A=tea',
+  );
+  await type(
+    'kubectl label job once seen=yes',
+    'kubectl exec old -- true',
+    'kubectl run no --image=x --dry-run=server',
+  );
+  expect(await line()).toBe('[web 2/2] | [once 1/1] | day>');
+  await run('kubectl set env deployment/web --from=configmap/day', 'kubectl delete job once');
+  expect(await line()).toBe('day>[web 2/2]');
+  expect(await line(true)).toBe('[web 2/2]');
+});
+
+test('the sandbox has a group for each application, the last touched first', async () => {
+  const { line, run, scene, type } = await openCluster();
+  expect((await scene()).kind).toBe('byNode');
+  expect(await line()).toContain('No application');
+  await run(
+    ...['db', 'web', 'api'].flatMap((name) => tier(name)),
+    'kubectl set env deployment/web API=http://api:80',
+    'kubectl set env deployment/api DB_HOST=db NAME=web',
+    client,
+  );
+  const application = '(web)[web 1/1] → (api)[api 1/1] → (db)[db 1/1]';
+  expect(await line()).toBe(`<client> | ${application}`);
+  await type('kubectl annotate service db seen=yes');
+  expect(await line()).toBe(`${application} | <client>`);
+  await type('kubectl exec client -- wget -qO- web');
+  expect(await line()).toBe(`client → ${application}`);
+  await run('kubectl create namespace shop', ...tier('web', '-n shop'));
+  expect(await line()).toBe(`shop{(web)[web 1/1]} | default{client → ${application}}`);
+});
+
+test('an application of ten workloads keeps the order of its calls, and a note names what has no room', async () => {
+  const { line, run } = await openCluster();
+  const calls = {
+    shop: 'ads cart pay',
+    cart: 'redis',
+    pay: 'bank cart mail tax',
+    load: 'shop',
+    tax: 'pay',
+    bank: 'db',
+  };
+  const names = ['ads', 'bank', 'cart', 'db', 'load', 'mail', 'pay', 'redis', 'shop', 'tax'];
+  const variables = (callees: string) => callees.replace(/\w+/g, (name) => `${name.toUpperCase()}_ADDR=${name}:80`);
+  await run(
+    ...names.flatMap((name) => tier(name)),
+    ...Object.entries(calls).map(([name, callees]) => `kubectl set env deployment/${name} ${variables(callees)}`),
+    'kubectl annotate deployment redis seen=yes',
+  );
+  expect((await line()).replace(/\[.*?\]|[()→]/g, '').replace(/ +/g, ' ')).toBe(
+    'load shop ads pay bank cart mail redis; also: tax, db',
+  );
+});
+
+test('the entries choose the scene, and a secret withholds causes, close-ups and statecharts', async () => {
+  const { line, run } = await openCluster();
+  await run(web);
+  const both = async (...picture: string[]) => [await line(lessonOf(picture), true), await line(lessonOf(picture))];
+  expect(await both('none')).toEqual(['empty', 'empty']);
+  expect(await both('close-up/etcd')).toEqual(['byNode', 'closeUp']);
+  expect(await both('chart/etcd')).toEqual(['byNode', 'chart']);
+  expect(await both('close-up/controller', 'deployment/web')).toEqual(['[web 2/2]', 'closeUp']);
+  expect(await both('machines', 'deployment/web')).toEqual(['byNode', 'byNode']);
+  expect(await both('deployment/web', 'nodes')).toEqual(['byNode', 'byNode']);
+  expect(await both('path', 'deployment/web', 'nodes')).toEqual(['[web 2/2]', '[web 2/2]']);
+  expect(await both('pods/app=web', 'cause:secret/key')).toEqual(['[web 2/2]', 'key?>[web 2/2]']);
+  expect(await line(lessonOf([], [{ kind: 'apiWritable' }]))).toBe('byNode');
+  expect(await line(lessonOf([], [{ kind: 'succeeds', script: 'true' }]))).toBe('empty');
+  expect(await line(lessonOf(['laptop', 'deployment/web', 'control-plane'], [], { requests: 'laptop' }))).toBe(
+    'laptop → [web 2/2]',
+  );
+});
+
+test('the X-ray opens at the kubelet of a node only once kubectl shows that node as NotReady', async () => {
+  const { run, world } = await openCluster();
+  const lesson = lessonOf([], [{ kind: 'nodesReady', count: 2 }], { track: 'nodes' });
+  await run('ssh node-1 systemctl stop kubelet');
+  expect(componentOf(world, lesson)).toBe('cp-1/kubelet');
+  await run('sleep 30');
+  expect(componentOf(world, lesson)).toBe('node-1/kubelet');
+});
+
+test('every entry gives a scene, also when objects and etcd are gone', async () => {
+  const { run, type, world } = await openCluster();
+  const words = 'laptop dns rules containers probes resources labels volumes nodes access control-plane keys stage';
+  const kinds =
+    'pod pods service ingress httproute rules deployment cronjob node pvc release env access close-up chart file namespace replicaset';
+  const odd = ['', '/', '://', 'http://node-1:1', 'pods/=(', 'constructor/x', '__proto__/a/b', '\x1b[2J/\n'];
+  const entries = [...words.split(' '), ...odd, ...kinds.split(' ').flatMap((kind) => [kind, `${kind}/web`])];
+  const drawAll = async () => {
+    for (const picture of entries.flatMap((entry) => [
+      [entry],
+      ['path', entry, 'nodes'],
+      ['pod/client', 'rules', entry],
+    ])) {
+      const lesson = lessonOf(picture);
+      const scene = sceneOf(subjectOf(world, await focusOn(world, lesson), 'es'));
+      const keys = (isOfCluster(scene) ? thingsOf(scene) : []).map(({ key }) => key);
+      expect(describeScene(scene).join(' '), picture.join()).not.toMatch(/undefined|NaN|\p{Cc}/u);
+      expect(keys, picture.join()).toEqual([...new Set(keys)]);
+      expect(inspect(world, componentOf(world, lesson))).toBeDefined();
+    }
+  };
+  await run(web, client);
+  await drawAll();
+  await type('kubectl delete nodes --all', 'kubectl delete service kube-dns -n kube-system');
+  await run('ssh cp-1 mv /etc/kubernetes/manifests/etcd.yaml /root');
+  await type('ssh cp-1 rm -r /var/lib/etcd');
+  await drawAll();
+});
