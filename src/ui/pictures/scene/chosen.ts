@@ -53,15 +53,15 @@ function targetsOfEntry(subject: Subject, entry: string, before: readonly string
 }
 
 /** If there are none, the entry itself stands for the pods that are missing. */
-function podsNamed({ focus, world }: Subject, entry: string): string[] {
+function podsNamed(subject: Subject, entry: string): string[] {
   const { namespace, name } = partsOfEntry(entry);
-  const gone = (focus?.isSecret ? [] : justDeletedPods(world)).filter(
+  const gone = justDeletedPods(subject).filter(
     ({ metadata }) =>
       metadata.namespace === namespace &&
       !metadata.ownerReferences?.length &&
       matchesPattern(name, metadata.name, metadata.labels),
   );
-  const targets = [...targetsOfPods(world, entry).slice(0, mostOfEntry), ...gone.map(targetOf)];
+  const targets = [...targetsOfPods(subject.world, entry).slice(0, mostOfEntry), ...gone.map(targetOf)];
   return targets.length > 0 || name === '' ? targets : [`pods/${namespace}/${name}`];
 }
 
@@ -80,11 +80,12 @@ function wayOfVariable(subject: Subject, entry: string): string[] {
 }
 
 /** The last touched first. A project's programs work on custom objects, which stand before what they own. */
-export function madeOf({ focus, world }: Subject): string[] {
+export function madeOf(subject: Subject): string[] {
+  const { focus, world } = subject;
   if (focus?.isSecret) return applicationsIn(world);
-  const touched = touchesSince(world, focus?.beganAtUs ?? -1).map(({ target }) => target);
+  const touched = touchesSince(world, focus?.beganAtUs ?? 0).map(({ target }) => target);
   const custom = focus?.programs?.length ? customObjectsIn(world) : [];
-  const existing = touched.filter((target) => isThere(world, target));
+  const existing = touched.filter((target) => isThere(subject, target));
   return [...new Set([...custom, ...existing, ...applicationsIn(world), ...accessoriesIn(world)])];
 }
 
@@ -92,17 +93,18 @@ export function madeOf({ focus, world }: Subject): string[] {
  * In the order of their first change, so that each keeps its place. A talk's stage draws all pods anyway.
  * While the cause is secret there are none, because a script or a file that the learner was told to use may be the cause.
  */
-function touchedOf({ entries, focus, world }: Subject): string[] {
+function touchedOf(subject: Subject): string[] {
+  const { entries, focus, world } = subject;
   if (entries.includes('stage') || focus?.beganAtUs === undefined || focus.isSecret) return [];
   return touchesSince(world, focus.beganAtUs)
-    .filter(({ target }) => isThere(world, target))
+    .filter(({ target }) => isThere(subject, target))
     .slice(0, mostTouched)
     .sort((a, b) => a.first - b.first)
     .map(({ target }) => target);
 }
 
-function isThere(world: Subject['world'], target: string): boolean {
-  return exists(world, target) || justDeletedPods(world).some((pod) => targetOf(pod) === target);
+function isThere(subject: Subject, target: string): boolean {
+  return exists(subject.world, target) || justDeletedPods(subject).some((pod) => targetOf(pod) === target);
 }
 
 /** The kinds of detail that an entry or an object is about. */

@@ -31,7 +31,7 @@ export function touchesSince(world: World, sinceUs: number): Touch[] {
   return lastTouches([world.kernel, world.inputCount, sinceUs], () => {
     const touches = new Map<string, Touch>();
     world.inputs.slice(-mostInputs).forEach((logged, index) => {
-      const touch = logged.at > sinceUs ? touchOf(world, logged, index) : undefined;
+      const touch = logged.at >= sinceUs ? touchOf(world, logged, index) : undefined;
       if (!touch || undrawn.test(touch.target)) return;
       const known = touches.get(touch.target);
       touches.delete(touch.target);

@@ -113,10 +113,11 @@ test('a pod is never green while no container runs, and a container that outlive
   await run('ssh node-1 systemctl start kubelet');
   await type('ssh cp-1 mv /etc/kubernetes/manifests/kube-apiserver.yaml /root', 'sleep 5', 'fault inject power node-1');
   expect(await pod('deployment/web')).toMatchObject({ lifecycle: 'gone', word: 'no power' });
-  expect(await pod('deployment/web', true)).toMatchObject({ lifecycle: 'ready' });
+  expect(await pod('deployment/web', true)).toMatchObject({ lifecycle: 'ready', health: 'unrevealed' });
   await run('fault heal power node-1', 'sleep 30');
   expect(await pod('deployment/web')).toMatchObject({ lifecycle: 'failing', word: 'not running' });
   expect(await owner('deployment/web')).toMatchObject({ health: 'broken', word: '0/1' });
+  expect(await owner('deployment/web', true)).toMatchObject({ health: 'unrevealed', word: '1/1' });
 });
 
 test('a Job counts its completions, and a CronJob has its latest Jobs and its next run', async () => {

@@ -32,6 +32,25 @@ test('a Service stands above the workload that it is meant for, and above the ot
   expect(await both()).toEqual(['client → (web)', 'client → (web)']);
 });
 
+test('while the cause is secret, a Service that picks several workloads has their pods in one box', async () => {
+  const { line, run } = await openCluster();
+  await run(
+    ...['blue', 'green'].map((name) => `kubectl create deployment ${name} --image=nginx:1.27`),
+    ...['blue', 'green'].map(
+      (name) => `kubectl patch deploy ${name} -p '{"spec":{"template":{"metadata":{"labels":{"for":"menu"}}}}}'`,
+    ),
+    'kubectl expose deployment blue --name=menu --port=80 --selector=for=menu',
+    create(
+      '{ apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: { name: shut }, spec: { podSelector: {} } }',
+    ),
+  );
+  expect(await line(lessonOf(['service/menu']), true)).toMatch(/^\(menu\)<\w{5} \w{5}>$/);
+  expect(await line(lessonOf(['service/menu']))).toBe('(menu)[blue 1/1][green 1/1]');
+  expect(await line(lessonOf(['deploy/blue', 'deploy/green', 'netpol/shut']))).toBe(
+    '#shut[blue 1/1] → #shut[green 1/1]',
+  );
+});
+
 test('a box counts as kubectl does, and shows the status of its worst pod also while the cause is secret', async () => {
   const { line, run, type, world } = await openCluster();
   const lesson = lessonOf([], [threeReady]);

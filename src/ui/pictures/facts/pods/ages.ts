@@ -6,6 +6,7 @@ import type { KubeObject, Pod } from '../../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import { SECOND } from '../../../../sim/lib/units.ts';
 import { keyOf } from '../../subject/pods.ts';
+import type { Subject } from '../../subject/subject.ts';
 
 /** Pods and other objects may take this long to come or go before they count as waiting. */
 const patienceSeconds = 10;
@@ -44,11 +45,16 @@ export function deletionsWithin({ kernel, now }: World, seconds: number) {
 
 const lastGone = memoizeLast<Pod[]>();
 
-/** The last versions of the pods that were deleted a moment ago, unless a new pod has taken the name. */
-export function justDeletedPods(world: World): Pod[] {
+/**
+ * The last versions of the pods that were deleted a moment ago, unless a new pod has taken the name.
+ * There are none while the cause is secret, and none that the lesson's set-up has deleted.
+ */
+export function justDeletedPods({ focus, world }: Subject): Pod[] {
+  if (focus?.isSecret) return [];
   const { state } = world.kernel;
-  return lastGone([state, state.steps, state.now], () =>
-    deletionsWithin(world, goneSeconds)
+  const seconds = Math.min(goneSeconds, (world.now - (focus?.beganAtUs ?? 0)) / SECOND);
+  return lastGone([state, state.steps, state.now, seconds], () =>
+    deletionsWithin(world, seconds)
       .slice(-mostGone)
       .flatMap(({ object: { name, namespace } }) => {
         const stored = storedObject(state, `pod/${namespace}/${name}`);

@@ -89,11 +89,11 @@ function wantedBy(workload: Exclude<OwnerObject, CronJob | Job>): number {
 
 /** Finished pods matter only to a Job, or while no others exist. */
 function ownPodsOf(subject: Subject, workload: Exclude<OwnerObject, CronJob | Deployment>): Pods {
-  const { focus, world } = subject;
+  const { world } = subject;
   const { kind, metadata } = workload;
   const own = all(world, 'Pod', metadata.uid ?? '-');
   const shown = kind === 'Job' || own.every(isOver) ? own : own.filter(isShown);
-  const gone = focus?.isSecret || shown.length > mostWithGone ? [] : justDeletedPods(world);
+  const gone = shown.length > mostWithGone ? [] : justDeletedPods(subject);
   const objects = [...shown, ...gone.filter((pod) => pod.metadata.ownerReferences?.[0]?.uid === metadata.uid)];
   const things = podThingsOf(subject, objects.sort(kind === 'StatefulSet' ? byOrdinal : oldestFirst));
   const isComplete = kind === 'Job' && isTrue(workload, 'Complete');
@@ -130,6 +130,7 @@ function healthOf(boxes: readonly Pods[], wanted: number): Health {
   const [ready, counts] = [countOf(boxes, 'ready'), boxes.flatMap((pods) => pods.counts)];
   if (counts.some(({ health }) => health === 'broken')) return ready === 0 ? 'broken' : 'warning';
   if (counts.some(isFault)) return 'warning';
+  if (counts.some(({ health }) => health === 'unrevealed')) return 'unrevealed';
   if (ready >= wanted) return wanted === 0 ? 'off' : 'good';
   return counts.some(({ health }) => health === 'working') ? 'working' : ready === 0 ? 'broken' : 'warning';
 }

@@ -7,6 +7,7 @@ import type { Health } from '../../../words/health.ts';
 import { splitPodName } from '../../../words/pod-name.ts';
 import { all, targetOf } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
+import { isOfSystem } from '../../subject/workloads.ts';
 import { good, isFault, isTrouble, type Lifecycle, type Pod, type Pods, type Revision, warning } from '../thing.ts';
 import { isPod, justDeletedPods } from './ages.ts';
 import { detailsOfPod } from './details.ts';
@@ -30,7 +31,7 @@ const lifecycles: readonly Lifecycle[] = [
   'waiting',
   'wanted',
 ];
-const worstFirst: readonly Health[] = ['broken', 'warning', 'working', 'unknown', 'good', 'unrevealed', 'off'];
+const worstFirst: readonly Health[] = ['broken', 'warning', 'working', 'unknown', 'unrevealed', 'good', 'off'];
 
 /** @param pod  may have been deleted */
 export function podOf(subject: Subject, pod: ApiPod): Pod {
@@ -61,14 +62,14 @@ function namesOf(whole: string): Pick<Pod, 'details' | 'group' | 'kind' | 'name'
   return { ...names, shape: 'pod', kind: 'Pod', details: [] };
 }
 
-/** The pods that the API no longer has: those that were deleted a moment ago, and containers that have outlived their pod. */
+/** The users' pods that the API no longer has: those that were deleted a moment ago, and containers that have outlived their pod. */
 export function unlistedPodsOf(subject: Subject): Pod[] {
   const { focus, language, world } = subject;
   if (focus?.isSecret) return [];
-  const deleted = justDeletedPods(world);
+  const deleted = justDeletedPods(subject).filter(({ metadata }) => !isOfSystem(metadata.namespace));
   const known = new Set([...all(world, 'Pod'), ...deleted].map((pod) => `${pod.spec.nodeName} ${targetOf(pod)}`));
   const strays = [...podsThatRun(world.kernel.state)].flatMap(([placed, { name, namespace, node }]): Pod[] => {
-    if (known.has(placed)) return [];
+    if (known.has(placed) || isOfSystem(namespace)) return [];
     // A static pod needs no API server.
     const state = name.endsWith(`-${node}`)
       ? good(podWords[language].staticPod)

@@ -21,7 +21,9 @@ export function stateOfPod(subject: Subject, pod: ApiPod): PodState {
       ? { lifecycle: 'leaving', ...warning(words.stillRuns) }
       : { lifecycle: 'gone', ...emptyPlace(words.deleted) };
   const reported = reportedStateOf(subject, pod);
-  if (focus?.isSecret || node === '' || isOver(pod)) return reported;
+  if (node === '' || isOver(pod) || !world.kernel.state.hosts.has(node)) return reported;
+  // Green would be false, and red would tell more than `kubectl get`.
+  if (focus?.isSecret) return reported.health === 'good' && !runs() ? { ...reported, health: 'unrevealed' } : reported;
   if (hasNoPower(subject, node)) return { lifecycle: 'gone', ...emptyPlace(words.noPower) };
   const isSilent = !isReporting(world, node);
   if (isSilent && runs() && reported.lifecycle !== 'failing')
@@ -29,7 +31,7 @@ export function stateOfPod(subject: Subject, pod: ApiPod): PodState {
       ? { lifecycle: 'leaving', ...warning(words.stillRuns) }
       : { ...reported, word: reported.lifecycle === 'ready' || isAbandoned(pod) ? words.stillRuns : reported.word };
   const isSaidToRun = reported.lifecycle === 'ready' || reported.lifecycle === 'unready';
-  if (!isSaidToRun || !world.kernel.state.hosts.has(node) || runs()) return reported;
+  if (!isSaidToRun || runs()) return reported;
   // A container that is meant to end has ended, and the kubelet reports it within a second.
   const mayEnd = pod.spec.restartPolicy !== 'Always' && !isSilent;
   return mayEnd

@@ -45,7 +45,7 @@ export function revisionOfOwner(subject: Subject, { kind, metadata }: KubeObject
  * One that waits has the same image in any version, differs in one of several labels, and has no Service of its own.
  */
 export function rivalsBehind(world: World, { metadata: { namespace }, spec }: Service): WorkloadObject[] {
-  const workloads = servingIn(world, namespace);
+  const workloads = spec.type === 'ExternalName' ? [] : servingIn(world, namespace);
   const picked = workloads.filter((workload) => differencesOf(spec.selector, workload) === 0);
   const isWaiting = (workload: WorkloadObject) =>
     Object.keys(spec.selector ?? {}).length > 1 &&

@@ -26,9 +26,12 @@ export function byOwnerOf(subject: Subject): ByOwnerScene {
   const ownKeys = [...callers.map(({ visitor }) => visitor), ...access.flat()].map(({ key }) => key);
   const rest = { ...wanted, targets: wanted.targets.filter((target) => !ownKeys.includes(target)) };
   const tiers = tiersOf(subject, rest, ownKeys);
-  // A caller that stands in a box sends from there.
   const boxes = tiers.flatMap((tier) => tier.boxes);
-  const outside = callers.filter(({ visitor }) => !boxes.includes(topOwnerOf(subject.world, visitor.key)));
+  const isInBox = ({ visitor }: Caller) => boxes.includes(topOwnerOf(subject.world, visitor.key));
+  // A caller that stands in a box sends from there, unless the entries name it as the visitor.
+  const outside = callers.filter((caller) => !isInBox(caller) || wanted.named.includes(caller.visitor.key));
+  const twice = outside.filter(isInBox).map(({ visitor }) => visitor.key);
+  const asSender = (key: string) => (twice.includes(key) ? `${key}@visitor` : key);
   const pods = outside.map(({ visitor }) => visitor.key).filter((key) => key.startsWith('pod/'));
   const { groups: plans, leftOut } = groupsOf(subject, rest, tiers, pods);
   const traffic = trafficOf(subject, callers, plans.flatMap(targetsOfGroup));
@@ -37,20 +40,23 @@ export function byOwnerOf(subject: Subject): ByOwnerScene {
   const filled = plans.map(
     (plan): Group => ({
       frame: plan.frame === undefined ? undefined : objectThingOf(subject, plan.frame),
-      visitors: outside.filter((caller) => homeOf(caller) === plan).map(({ visitor }) => visitor),
+      visitors: outside
+        .filter((caller) => homeOf(caller) === plan)
+        .map(({ visitor }) => ({ ...visitor, key: asSender(visitor.key) })),
       entrance: plan.entrance.map((target) => entranceThingOf(subject, target, callers)),
       tiers: plan.tiers.map((tier) => tierOf(subject, tier, callers, traffic.gone, wanted.isWhole)),
     }),
   );
-  const groups = withAccess(filled, access, wanted, subject);
+  const groups = withAccess(withOwnWalls(filled), access, wanted, subject);
   const things = groups.flatMap(thingsOfGroup);
   const keys = new Set(things.map(({ key }) => key));
+  const sent = traffic.links.map((link) => ({ ...link, from: asSender(link.from) }));
   return {
     kind: 'byOwner',
     language: subject.language,
     groups,
-    links: [...traffic.links, ...linksOfUse(subject, things)].filter(({ from, to }) => keys.has(from) && keys.has(to)),
-    trips: traffic.trips,
+    links: [...sent, ...linksOfUse(subject, things)].filter(({ from, to }) => keys.has(from) && keys.has(to)),
+    trips: traffic.trips.map((trip) => ({ ...trip, way: trip.way.map((key, at) => (at === 0 ? asSender(key) : key)) })),
     notes: notesOf(subject, groups, leftOut),
     attention: noAttention,
     ...chosenDetailsOf(subject),
@@ -64,6 +70,17 @@ function isShown({ entries }: Subject, { named, targets }: Wanted, { visitor, wa
 
 function targetsOfGroup({ entrance, tiers }: GroupPlan): string[] {
   return [...entrance, ...tiers.flatMap(targetsOfTier)];
+}
+
+/** One policy may stand around several tiers. Each wall after the first gets a key of its own. */
+function withOwnWalls(groups: readonly Group[]): Group[] {
+  const walls = groups.flatMap(({ tiers }) => tiers.flatMap(({ wall }) => wall ?? []));
+  const own = (wall: Thing) =>
+    walls.find(({ key }) => key === wall.key) === wall ? wall : { ...wall, key: `${wall.key}@${walls.indexOf(wall)}` };
+  return groups.map((group) => ({
+    ...group,
+    tiers: group.tiers.map((tier) => ({ ...tier, wall: tier.wall && own(tier.wall) })),
+  }));
 }
 
 /** The chains of permissions are a group of their own. It comes first if it is the subject. */

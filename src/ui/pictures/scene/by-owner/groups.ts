@@ -4,7 +4,7 @@ import type { World } from '../../../../sim/cluster/world.ts';
 import { isRoute } from '../../facts/traffic/routes.ts';
 import { calleesOf } from '../../facts/traffic/traffic-of.ts';
 import type { Subject } from '../../subject/subject.ts';
-import { type GroupPlan, isEntrance, isFrame, type TierPlan, targetsOfTier } from './plan.ts';
+import { type GroupPlan, isEntrance, isFrame, RELEASE, type TierPlan, targetsOfTier } from './plan.ts';
 import type { Wanted } from './tiers.ts';
 
 export interface Plan {
@@ -100,17 +100,25 @@ function connected(
 /** A caller stands before all that it calls. Names decide the rest, so that a touch moves no tier. */
 function inCallingOrder(stops: readonly Stop[], calls: ReadonlyMap<Stop, readonly Stop[]>): Stop[] {
   const nameOf = ({ targets: [first = ''] }: Stop) => partsOfTarget(first).name;
-  const left = new Set(stops.toSorted((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1)));
-  const callersOf = (stop: Stop) => [...left].filter((each) => calls.get(each)?.includes(stop)).length;
-  const ordered: Stop[] = [];
-  while (left.size > 0) {
-    // In a cycle, each has a caller.
-    const fewest = Math.min(...[...left].map(callersOf));
-    const next = [...left].filter((stop) => callersOf(stop) === fewest).slice(0, fewest === 0 ? undefined : 1);
-    for (const stop of next) left.delete(stop);
-    ordered.push(...next);
+  const byName = (a: Stop, b: Stop) => (nameOf(a) < nameOf(b) ? -1 : 1);
+  const sorted = stops.toSorted(byName);
+  const calledBy = (stop: Stop) => sorted.filter((each) => calls.get(stop)?.includes(each));
+  const roots = sorted.filter((stop) => !stops.some((each) => calledBy(each).includes(stop)));
+  // In the reverse order in which a depth-first search leaves them, only a call that closes a cycle goes backwards.
+  const [seen, order] = [new Set<Stop>(), [] as Stop[]];
+  const visit = (stop: Stop) => {
+    if (seen.has(stop)) return;
+    seen.add(stop);
+    calledBy(stop).forEach(visit);
+    order.unshift(stop);
+  };
+  [...roots, ...sorted].forEach(visit);
+  const depths = new Map<Stop, number>();
+  for (const stop of order) {
+    const above = [...depths].flatMap(([caller, depth]) => (calls.get(caller)?.includes(stop) ? depth + 1 : []));
+    depths.set(stop, Math.max(0, ...above));
   }
-  return ordered;
+  return sorted.sort((a, b) => (depths.get(a) ?? 0) - (depths.get(b) ?? 0));
 }
 
 /** A release is drawn around its objects. A namespace is, if the entries name it or if several are drawn. */
@@ -123,8 +131,8 @@ function framesOf(world: World, { named }: Wanted, stops: readonly Stop[], calle
   const frameOf = (anchor: string) => {
     const namespace = namespaceOf(anchor);
     const annotations = objectNamed(world.kernel.state, anchor)?.metadata.annotations;
-    const release = `release/${namespace}/${annotations?.['meta.helm.sh/release-name'] ?? partsOfTarget(anchor).name}`;
-    if (annotations?.['meta.helm.sh/release-name'] || named.includes(release)) return release;
+    const release = `release/${namespace}/${annotations?.[RELEASE] ?? partsOfTarget(anchor).name}`;
+    if (annotations?.[RELEASE] || named.includes(release)) return release;
     const own = `namespace/default/${namespace}`;
     return hasSeveral || named.includes(own) ? own : undefined;
   };
@@ -133,11 +141,13 @@ function framesOf(world: World, { named }: Wanted, stops: readonly Stop[], calle
     const anchor = anchorOf(stop);
     if (anchor !== undefined) frames.set(stop, frameOf(anchor));
   }
-  // Settings that no pod uses yet join their namespace, if that is drawn.
+  // An object that belongs to no pods joins its release or its namespace, if that is drawn.
   const drawn = new Set([...named, ...frames.values()]);
   for (const stop of stops.filter((each) => each.tier && !frames.has(each))) {
-    const namespace = objectNamed(world.kernel.state, stop.targets[0] ?? '')?.metadata.namespace;
-    if (drawn.has(`namespace/default/${namespace}`)) frames.set(stop, `namespace/default/${namespace}`);
+    const { annotations, namespace } = objectNamed(world.kernel.state, stop.targets[0] ?? '')?.metadata ?? {};
+    const own = [`release/${namespace}/${annotations?.[RELEASE]}`, `namespace/default/${namespace}`];
+    const frame = own.find((each) => drawn.has(each));
+    if (frame !== undefined) frames.set(stop, frame);
   }
   return frames;
 }

@@ -19,6 +19,9 @@ export interface TierPlan {
   readonly chains: string[][];
 }
 
+/** The annotation in which Helm names the release of an object. */
+export const RELEASE = 'meta.helm.sh/release-name';
+
 export function emptyTier(): TierPlan {
   return { services: [], boxes: [], policies: [], sources: [], chains: [] };
 }

@@ -1,18 +1,18 @@
 /** Fills the plan of a tier with its things. */
-import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
+import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import { storedObject } from '../../../../sim/cluster/observe/revisions.ts';
 import { neutraliseLine } from '../../../words/line.ts';
 import { objectThingOf } from '../../facts/objects/object-of.ts';
 import { absenceOf } from '../../facts/objects/status.ts';
 import { objectWordsIn } from '../../facts/objects/words.ts';
-import { isPod, justDeletedPods, oldestFirst } from '../../facts/pods/ages.ts';
+import { justDeletedPods, oldestFirst } from '../../facts/pods/ages.ts';
 import { ownerThingOf } from '../../facts/pods/owner-of.ts';
 import { podsOf, podThingsOf } from '../../facts/pods/pod-of.ts';
 import { emptyPlace, noPods, type Owner, type Pod } from '../../facts/thing.ts';
 import { type Caller, entranceThingOf, type Traffic, wallOf } from '../../facts/traffic/traffic-of.ts';
 import { all, named, targetOf } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
-import { partsOfEntry, workloadKindOf, workloadNamed } from '../../subject/workloads.ts';
+import { partsOfEntry, podsOfEntry, workloadKindOf, workloadNamed } from '../../subject/workloads.ts';
 import { type Tier, thingsOfTier } from '../cluster-scene.ts';
 import { isLonePod, type TierPlan } from './plan.ts';
 
@@ -51,14 +51,16 @@ function ownerAt(subject: Subject, target: string): Owner {
 
 /** Oldest first, and then the places of those that do not exist. */
 function lonePodsOf(subject: Subject, targets: readonly string[]): Pod[] {
-  const { focus, world } = subject;
-  const gone = focus?.isSecret ? [] : justDeletedPods(world);
-  const objectOf = (target: string) =>
-    objectNamed(world.kernel.state, target) ?? gone.find((pod) => targetOf(pod) === target);
-  const objects = targets.map((target) => (target.startsWith('pod/') ? objectOf(target) : undefined));
-  const missing = targets.filter((_, index) => objects[index] === undefined);
+  const gone = justDeletedPods(subject);
+  const objectsAt = (target: string) => {
+    const listed = podsOfEntry(subject.world, target);
+    return listed.length > 0 ? listed : gone.filter((pod) => targetOf(pod) === target);
+  };
+  const missing = targets.filter((target) => objectsAt(target).length === 0);
+  const pods = podThingsOf(subject, [...new Set(targets.flatMap(objectsAt))].sort(oldestFirst));
   return [
-    ...podThingsOf(subject, objects.filter(isPod).sort(oldestFirst)),
+    // Their revisions would tell their owners.
+    ...pods.map((pod) => (subject.focus?.isSecret ? { ...pod, revision: undefined } : pod)),
     ...missing.map((target): Pod => {
       // `pods/app=web` and `pods/web-` are both called `web`.
       const name = neutraliseLine(/[^=]*?(?=-?(,|$))/.exec(partsOfEntry(target).name)?.[0] ?? '');

@@ -7,10 +7,10 @@ import { chainOf, usesOf } from '../../facts/objects/references.ts';
 import { rivalsBehind } from '../../facts/pods/revisions.ts';
 import { isService } from '../../facts/traffic/routes.ts';
 import { backendsOf } from '../../facts/traffic/traffic-of.ts';
-import { all, named, targetOf, textsAt } from '../../subject/objects.ts';
-import { serviceNamed } from '../../subject/services.ts';
+import { all, named, targetOf, textAt, textsAt } from '../../subject/objects.ts';
+import { selectionOf, serviceNamed } from '../../subject/services.ts';
 import type { Subject } from '../../subject/subject.ts';
-import { podsOfEntry, templateOf, topOwnerOf, workloadNamed } from '../../subject/workloads.ts';
+import { isOfSystem, podsOfEntry, templateOf, topOwnerOf, workloadNamed } from '../../subject/workloads.ts';
 import { emptyTier, isBox, isEntrance, isFrame, isLonePod, isSource, type TierPlan, targetsOfTier } from './plan.ts';
 
 export interface Wanted {
@@ -37,7 +37,7 @@ export function tiersOf(subject: Subject, wanted: Wanted, elsewhere: readonly st
   // A chain may end at a workload or a Service, as that of an autoscaler does.
   const ends = wanted.targets.flatMap((target) => chains.get(target) ?? target);
   const tiers: TierPlan[] = [];
-  for (const target of ends.filter((each) => isService(each) || isBox(each))) addPods(subject, tiers, target);
+  for (const target of ends.filter((each) => isService(each) || isBox(each))) addPods(subject, wanted, tiers, target);
   const uses = new Map(tiers.map((tier) => [tier, usesOfTier(subject, tier)]));
   for (const [target, chain] of chains) {
     const isDrawn = tiers.some((tier) => targetsOfTier(tier).includes(target));
@@ -62,12 +62,16 @@ function chainAt(subject: Subject, target: string): string[] {
   return [...users.slice(0, 1), target, role];
 }
 
-/** Services that share a workload share its tier. */
-function addPods(subject: Subject, tiers: TierPlan[], target: string): void {
+/** Services that share a workload share its tier, and so do the pods of one operator's object. */
+function addPods(subject: Subject, wanted: Wanted, tiers: TierPlan[], target: string): void {
   const { world } = subject;
-  const boxes = (isService(target) ? boxesBehind(subject, target) : [target]).map((box) => topOwnerOf(world, box));
+  const own = isService(target) ? boxesBehind(subject, wanted, target) : [target];
+  const boxes = own.map((box) => topOwnerOf(world, box));
+  const familyOf = (box: string) =>
+    (box.startsWith('pod/') && textAt(objectNamed(world.kernel.state, box), 'metadata.ownerReferences.uid')) || box;
+  const families = boxes.map(familyOf);
   const [tier = emptyTier(), ...others] = tiers.filter(
-    (each) => each.services.includes(target) || each.boxes.some((box) => boxes.includes(box)),
+    (each) => each.services.includes(target) || each.boxes.some((box) => families.includes(familyOf(box))),
   );
   if (!tiers.includes(tier)) tiers.push(tier);
   for (const other of others) tiers.splice(tiers.indexOf(other), 1);
@@ -78,11 +82,13 @@ function addPods(subject: Subject, tiers: TierPlan[], target: string): void {
   tier.boxes.splice(0, tier.boxes.length, ...new Set(all));
 }
 
-/** Only the wires say which of them get traffic. */
-function boxesBehind({ focus, world }: Subject, target: string): string[] {
-  const service = focus?.isSecret ? undefined : serviceNamed(world, target);
-  const rivals = service ? rivalsBehind(world, service).map(targetOf) : [];
-  return [...new Set([...rivals, ...backendsOf(world, target, focus?.isSecret)])];
+/** Only the wires say which of them get traffic. That a Service picks several workloads may be the cause, so it then has their pods in one box. */
+function boxesBehind({ focus, world }: Subject, { targets }: Wanted, target: string): string[] {
+  const backends = backendsOf(world, target, focus?.isSecret);
+  const [service, selection] = [serviceNamed(world, target), selectionOf(world, target)];
+  if (!focus?.isSecret)
+    return [...new Set([...(service ? rivalsBehind(world, service).map(targetOf) : []), ...backends])];
+  return selection && backends.length > 1 && !backends.some((each) => targets.includes(each)) ? [selection] : backends;
 }
 
 function usesOfTier(subject: Subject, { boxes }: TierPlan): string[] {
@@ -115,8 +121,13 @@ function homeOf(
   const holds = (tier: TierPlan, each: string) => targetsOfTier(tier).includes(topOwnerOf(world, each));
   const at = listed.indexOf(target);
   const [before, after] = [listed.slice(0, at).reverse(), listed.slice(at + 1)];
-  const neighbours =
-    at < 0 ? [] : /^(file|networkpolicy)\//.test(target) ? [...after, ...before] : [...before, ...after];
+  // The settings of a component belong to no application.
+  const isApart = at < 0 || (isOfSystem(target.split('/')[1]) && isSource(target));
+  const neighbours = isApart
+    ? []
+    : /^(file|networkpolicy)\//.test(target)
+      ? [...after, ...before]
+      : [...before, ...after];
   return (
     tiers.find((tier) => uses.get(tier)?.includes(target)) ??
     tiers.find((tier) => chain.some((each) => holds(tier, each))) ??
@@ -164,7 +175,7 @@ function bounded(tier: TierPlan): TierPlan {
   const workloads = tier.boxes.filter((box) => !isLonePod(box)).slice(0, mostWorkloads);
   return {
     ...tier,
-    services: tier.services.slice(0, mostWorkloads),
+    services: tier.services.slice(0, mostWorkloads).sort(),
     boxes: [...workloads, ...tier.boxes.filter(isLonePod).slice(0, mostLonePods)],
     sources: tier.sources.slice(0, mostSources),
     chains: tier.chains.slice(0, mostChains),

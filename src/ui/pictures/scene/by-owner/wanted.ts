@@ -5,7 +5,7 @@ import { type Caller, calleesOf } from '../../facts/traffic/traffic-of.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { applicationsIn, exists } from '../../subject/touched.ts';
 import { chosenOf, madeOf, namedOf, showsAllMade } from '../chosen.ts';
-import { isEntrance } from './plan.ts';
+import { isEntrance, RELEASE } from './plan.ts';
 import type { Wanted } from './tiers.ts';
 
 export function wantedOf(subject: Subject, callers: readonly Caller[]): Wanted {
@@ -42,7 +42,6 @@ function contentsOf({ world }: Subject, target: string): string[] {
   const byName = (a: string, b: string) => (partsOfTarget(a).name < partsOfTarget(b).name ? -1 : 1);
   if (kind === 'namespace') return applicationsIn(world, name).sort(byName);
   if (kind !== 'release') return [];
-  const isOwn = (each: string) =>
-    objectNamed(world.kernel.state, each)?.metadata.annotations?.['meta.helm.sh/release-name'] === name;
+  const isOwn = (each: string) => objectNamed(world.kernel.state, each)?.metadata.annotations?.[RELEASE] === name;
   return applicationsIn(world, namespace).filter(isOwn).sort(byName);
 }
