@@ -99,7 +99,8 @@ export function layoutOf(size: ScreenSize, needs: Needs): Layout {
   const left = Math.min(most, below - toDo - 1 - needs.output.latest);
   const planned = plannedBand(size, needs);
   const band = heightOf(planned, needs) <= left ? planned : shrunkBand(planned, needs, left, most);
-  const reserved = band === planned && band.scene > 0 ? heightOf({ ...band, scene: band.sceneRoom }, needs) : 0;
+  // The rule stays below the scene's room, so that a growing scene moves no output.
+  const reserved = band === planned && band.scene > 0 ? below - needs.toDo.planned - 1 - needs.output.share : 0;
   const rows = Math.max(heightOf(band, needs), Math.min(reserved, left, room - needs.output.all));
   const between = Number(!needs.isSideBySide && band.text > 0 && band.scene > 0 && band.gaps > 0);
   const top = band.gaps - between;

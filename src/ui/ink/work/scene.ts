@@ -21,7 +21,7 @@ export const usualSceneRows = 6;
 /** The scene that the learner has asked for also has room for the nodes above the control plane. */
 const askedSceneRows = 9;
 /** Of the drawing before and after a project's stages, which takes the rows of the output too. */
-const projectPageRows = { cluster: 20, mechanism: 10 };
+const projectPageRows = { stage: 14, mechanism: 10 };
 /** A trial's requests get these rows at least, with their heading. */
 const leastRequestRows = 4;
 const traceRows = 10;
@@ -48,7 +48,8 @@ export function sceneNeedsOf(model: TerminalModel, endsWithNote: boolean): Scene
 function wantedRows(scene: Scene, model: TerminalModel): number {
   const project = projectOf(model.lesson);
   const further = Math.max(0, model.state.height - usualHeight);
-  if (project && project.stageId === undefined) return projectPageRows[isMechanism(scene) ? 'mechanism' : 'cluster'];
+  if (project?.showsStage) return projectPageRows.stage;
+  if (project && project.stageId === undefined && isMechanism(scene)) return projectPageRows.mechanism;
   const caption = Number(drawnTrialOf(model) !== undefined);
   // An opener teaches with its picture, and other lessons also with their output.
   const ofFurther = model.policy.isPictureFirst ? 2 / 3 : 1 / 3;
