@@ -36,7 +36,7 @@ export interface BandEdge {
 interface OutputNeeds {
   readonly all: number;
   readonly latest: number;
-  /** What an open question asks about, if it was printed before the open page appeared. */
+  /** Printed before the open page appeared, and still to be read: what a question asks about, or the sandbox's greeting. */
   readonly earlier: number;
 }
 
@@ -59,6 +59,8 @@ export function outputNeedsOf(model: TerminalModel, latest: Lines): OutputNeeds 
     const [own, evidence] = [rowsOf(latest), from === undefined ? 0 : rowsOf(scrollback.lines.slice(from))];
     const isLatest = isOfStep && own > 0;
     const all = rowsOf(scrollback.lines);
+    if (model.screen === 'sandbox' && scrollback.lines.every((line) => typeof line !== 'string' || line === ''))
+      return { all, latest: own, earlier: all };
     return isLatest ? { all, latest: Math.max(own, evidence), earlier: 0 } : { all, latest: own, earlier: evidence };
   });
 }

@@ -12,7 +12,7 @@ import { composeTrace } from '../parts/trace.ts';
 import { joined, type Row, rowsFrom, toHeight } from '../rows.ts';
 import { drawScene } from '../scene/draw-scene.ts';
 import type { TerminalModel } from '../terminal-model.ts';
-import { noScene, type SceneNeeds, sideBySide, usualHeight } from './layout.ts';
+import { isHigh, noScene, type SceneNeeds, sideBySide, usualHeight } from './layout.ts';
 import { isSideBySide } from './step-text.ts';
 import { captionOfTrial, requestsOfTrial } from './trial.ts';
 
@@ -46,6 +46,7 @@ export function sceneNeedsOf(model: TerminalModel, endsWithNote: boolean): Scene
 }
 
 function wantedRows(scene: Scene, model: TerminalModel): number {
+  if (showsTrace(model)) return traceRows;
   const project = projectOf(model.lesson);
   const further = Math.max(0, model.state.height - usualHeight);
   if (project?.showsStage) return projectPageRows.stage;
@@ -86,8 +87,7 @@ function heightsOfScene(model: TerminalModel): SceneNeeds['rowsIn'] {
 export function sceneRows(model: TerminalModel, room: PaneSize): readonly Row[] {
   const scene = sceneOf(model);
   if (!scene || room.height < 1) return [];
-  const showsTrace = model.lesson?.show.includes('trace') && isSideBySide(model) && !isSceneFirst(model);
-  if (showsTrace && room.height >= traceRows) return traceIn(room, model);
+  if (showsTrace(model) && room.height >= usualSceneRows) return traceIn(room, model);
   return drawnTrialOf(model) ? trialIn(scene, room, model) : drawingOf(scene, room, model);
 }
 
@@ -135,10 +135,14 @@ function sceneOf(model: TerminalModel): Scene | undefined {
     : undefined;
 }
 
-/** A step about the trace shows it in the place of the scene. */
-function traceIn({ width }: PaneSize, model: TerminalModel): Row[] {
+/** In a high window, a step about the trace shows it in the place of the scene. */
+function showsTrace(model: TerminalModel): boolean {
+  return model.lesson?.show.includes('trace') === true && isHigh(model.state) && !isSceneFirst(model);
+}
+
+function traceIn(room: PaneSize, model: TerminalModel): Row[] {
   const { cluster, state } = model;
-  const { rows } = traceInSight(cluster, state.trace, traceRows);
-  const lines = composeTrace(rows, { width, height: traceRows }, model, state.trace !== undefined);
-  return toHeight(rowsFrom(lines), traceRows);
+  const height = Math.min(room.height, traceRows);
+  const { rows } = traceInSight(cluster, state.trace, height);
+  return toHeight(rowsFrom(composeTrace(rows, { ...room, height }, model, state.trace !== undefined)), height);
 }

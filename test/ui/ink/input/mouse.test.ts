@@ -31,14 +31,13 @@ test('on a phone, taps alone lead from the first screen to a solved lesson, and 
   // The second row of a wrapped command.
   await tap('--replicas=3');
   await app.sees('✓ Solved');
-  // A narrow screen has the scene's one row.
-  await tap('web ●●●');
+  await tap('web ✓');
   expect(app.tutor.model()).toMatchObject({ overlay: 'xray', state: { partId: 'deployment/default/web' } });
 });
 
 test.each([
   [80, 24],
-  [140, 40],
+  [170, 40],
 ])('at %i×%i, a click runs a command, and answers', async (width, height) => {
   const app = await openStep({
     ...fakeQuestion,
@@ -74,8 +73,12 @@ test('a click on a name in the scene opens its X-ray', async () => {
   const app = await openTutor(1, 'en', { lessonId: 'two-of-eight' });
   onTestFinished(app.close);
   await app.settled();
-  app.click('etcd');
-  expect(opened(app)).toEqual(['xray', 'cp-1/etcd']);
+  for (const width of [80, 170]) {
+    app.resize(width, 40);
+    app.click('etcd');
+    expect(opened(app)).toEqual(['xray', 'cp-1/etcd']);
+    app.press('esc');
+  }
 });
 
 test('a click chooses a tab of the X-ray', () => {
@@ -92,7 +95,7 @@ test('a click chooses a row of the list, of a menu and of the search', async () 
   app.click('taken apart');
   expect(app.tutor.model()).toMatchObject({ screen: 'welcome', isLoading: false });
   app.click('Sandbox');
-  app.click('faults');
+  app.click('faults ·');
   app.click('Repair:');
   await app.sees('you said fault heal 1');
   app.press('f3');
@@ -111,6 +114,7 @@ test('the words of the working screen and the entries of the footer are buttons'
   const app = await openStep({ ...fakeLesson, hints: [], commands: [] });
   app.click('hint');
   expect(app.calls).toEqual(['hint']);
+  await app.run('text '.repeat(300));
   app.click('1 more goal');
   expect(app.screen()).toContain('• It holds for 10 seconds');
   app.click('help');

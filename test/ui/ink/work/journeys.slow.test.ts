@@ -94,10 +94,10 @@ test('the last step shows the cause and how it works, `more` the rest, and `back
   expect(app.screen()).toContain('5/6 · ');
 });
 
-test('a goal that has been true from the start is shown only once it is violated', VARIATION, async () => {
+test('a goal that has been true from the start is listed at 80×24 only once it is violated', VARIATION, async () => {
   const app = await open('all-restart', 1);
-  await app.sees(/○ Three pods of cafe.*:\s+\d of 3/);
+  await app.sees(/Now: \d of 3 .*\n ○ Three pods of cafe/);
   expect(app.pinned()).not.toMatch(/orders|more goal/);
   await app.run('kubectl scale deployment orders --replicas=1; sleep 5');
-  await app.sees(/1 more goal|○ orders stays/);
+  await app.sees('○ orders stays');
 });
