@@ -27,6 +27,7 @@ const groupsInRow = 5;
 const mostRowsOfRest = 3;
 /** From this height on, the extras leave a row to the notes that come and go. */
 const roomyFrom = 10;
+const tallFrom = 18;
 
 /** @returns undefined if no box fits */
 export function layoutOf(scene: ByOwnerScene, room: SceneRoom): Layout | undefined {
@@ -99,12 +100,13 @@ function withExtras(plain: Layout, richest: Level | undefined, attempt: Attempt,
 
 function attempterOf(scene: ByOwnerScene, outline: Outline, room: SceneRoom): Attempt {
   const { controls = [], isLarge = false, width } = room;
+  const tileHeight = room.height >= tallFrom ? 5 : 3;
   const madeAt = new Map<Level, Pen['made']>();
   const wires: Pen['wires'] = [];
   return (level, form, boxedCount, height = room.height) => {
     const made = madeAt.get(level) ?? new Map();
     madeAt.set(level, made);
-    const pen: Pen = { scene, outline, level, form, controls, isLarge, width, wires, made };
+    const pen: Pen = { scene, outline, level, form, controls, isLarge, tileHeight, width, wires, made };
     const rest = scene.groups.slice(boxedCount);
     const restHeight = Math.min(Math.ceil(rest.length / groupsInRow), mostRowsOfRest);
     const boxes = packed(scene.groups.slice(0, boxedCount), pen, height - restHeight);

@@ -44,7 +44,9 @@ function indentOf(lead: readonly Station[], pen: Pen): number {
 
 function shelfWith(lead: readonly Station[], tiers: readonly Tier[], pen: Pen, hasVisitors: boolean): Block {
   const inlineCount = pen.form.lead === 'inline' && tiers.length > 0 ? lead.length : 0;
-  const leadHeight = inlineCount > 0 ? largest(lead.map(({ block }) => block.height)) + Number(pen.form.hasBus) : 0;
+  const leadRows = inlineCount > 0 ? largest(lead.map(({ block }) => block.height)) : 0;
+  // The wires fan out below all visitors.
+  const leadHeight = leadRows + Number(leadRows > 1 && pen.form.hasBus);
   const headHeight = largest([leadHeight, ...tiers.map((tier) => headHeightOf(tier, pen))]);
   const stations = tiers.map((tier, index) =>
     tierStation(tier, pen, { headHeight, indent: index === 0 && inlineCount > 0 ? indentOf(lead, pen) : 0 }),

@@ -93,14 +93,14 @@ function piecesOf(group: Group, brush: Brush, wording: Wording): Piece[] {
     ...tiers.flatMap((tier) => {
       const keys = keysOfCore(tier);
       const own = thingsOfTier(tier).filter((thing) => keys.includes(thing.key) || tier.services.includes(thing));
-      const side = (thing: Thing) => pillOf(thing, brush, keys.length > 0 || wording === 'least' ? form : {});
+      const side = (thing: Thing) => pillOf(thing, brush, { isBrief: wording === 'least' });
       return [
-        ...tier.sources.flatMap((source) => piece([source], side(source), 0)),
         ...piece(own, tierPhrase(tier, brush, wording), 2),
+        ...tier.sources.flatMap((source) => piece([source], chainPhrase([source], keys, brush, side), 0)),
         ...tier.chains.flatMap((chain) =>
           wording === 'least'
             ? chain.flatMap((thing) => piece([thing], side(thing), 0))
-            : piece(chain, chainPhrase(chain, [], brush, side), 0),
+            : piece(chain, chainPhrase(chain, tier.sources.length > 0 ? keys : [], brush, side), 0),
         ),
       ];
     }),

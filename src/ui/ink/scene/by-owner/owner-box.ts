@@ -43,7 +43,9 @@ function podBox(owner: Owner, pen: Pen, isWired: boolean, isPart = false): Block
   const content = pods.total > 0 || pods.listed.length > 0 ? podsBlock(pods, pen, seating) : empty;
   // A box keeps its height while it has no pods.
   const least =
-    pen.level.pods === 'names' ? { columns: 2, cards: 3, tiles: 4, line: 1, grid: 1, rows: 1 }[pen.form.pods] : 1;
+    pen.level.pods === 'names'
+      ? { columns: 2, cards: 3, tiles: pen.tileHeight + 1, line: 1, grid: 1, rows: 1 }[pen.form.pods]
+      : 1;
   const inside = { ...content, height: Math.max(content.height, least) };
   return labelled(boxed({ edge: edgeOfOwner(owner, pen, hue), inside }), owner, pen, isPart);
 }

@@ -13,6 +13,8 @@ export interface Pen extends Brush {
   /** Of the room. */
   readonly width: number;
   readonly isLarge: boolean;
+  /** Of a pod in large print. */
+  readonly tileHeight: number;
   /** A block adds its wires while it is drawn. They are painted last, so that they join the frames. */
   readonly wires: Wire[];
   /** The blocks that were made at this level. Many forms share them. */

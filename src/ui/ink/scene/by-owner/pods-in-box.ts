@@ -66,7 +66,7 @@ function signsBlock({ counts, listed, total }: Pods, pen: Pen, seating: Seating)
 }
 
 function nameWithControls(pod: Pod, pen: Pen, seating: Seating): Phrase {
-  return separated([podName(pod, pen, seating), controlsOn(pod, pen)]);
+  return separated([podName(pod, pen, seating), pen.form.isBrief ? [] : controlsOn(pod, pen)]);
 }
 
 function cellOf(pod: Pod, pen: Pen, seating: Seating): Block {
@@ -78,9 +78,9 @@ function cellOf(pod: Pod, pen: Pen, seating: Seating): Block {
     return { ...card, width, widest: Math.max(width, seating.isLoose ? 30 : 22) };
   }
   if (pods === 'tiles') {
-    const tile = podTile(pod, pen, seating);
     const rows = podRows(pod, pen, widestBelow);
-    return { ...stacked([tile, lines(orState(pod, rows))]), widest: 24 };
+    const below = (rows.length > 0 ? rows : [[]]).map((row) => centred(lines([row])));
+    return { ...stacked([podTile(pod, pen, seating, pen.tileHeight), ...below]), widest: 24 };
   }
   const name = nameWithControls(pod, pen, seating);
   const isInLine = pods !== 'columns';
@@ -89,6 +89,13 @@ function cellOf(pod: Pod, pen: Pen, seating: Seating): Block {
   );
   const block = lines([isInLine ? separated([name, podWord(pod)]) : name, ...below]);
   return { ...block, widest: 16 };
+}
+
+function centred(block: Block): Block {
+  return {
+    ...block,
+    draw: (sheet, area) => block.draw(sheet, { ...area, x: area.x + Math.floor((area.width - block.width) / 2) }),
+  };
 }
 
 /** Words begin below the name, and a sign stands below the pod's sign. */

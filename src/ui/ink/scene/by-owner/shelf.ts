@@ -138,7 +138,12 @@ function wire(
     const y = entry.points[0]?.y ?? end.y;
     for (const row of new Set(entry.links.map(rowOf))) {
       const links = entry.links.filter((link) => rowOf(link) === row);
-      const exit = caller.exit(sheet, start, links[0]?.from ?? '');
+      const side = caller.exit(sheet, start, links[0]?.from ?? '');
+      // A wire leaves to the right before it turns.
+      const exit =
+        side.y === (passage ?? y)
+          ? side
+          : { ...side, x: Math.min(side.x, (passage === undefined ? descent : rise) - 1) };
       const over =
         passage === undefined
           ? [{ x: descent, y: exit.y }]

@@ -17,9 +17,9 @@ import { arrowOf, linksBetween, type Wire } from './wires.ts';
 export const sideGap = 5;
 const widestDetail = 34;
 
-/** A plain box says nothing without its kind, so it keeps it as long as pods keep their names. */
-function formOf({ shape }: Thing, { form, level }: Pen): ThingForm {
-  return { isBrief: form.isBrief && (shape !== 'other' || level.pods !== 'names') };
+/** A setting or a plain box says little without its kind, so it keeps it as long as pods keep their names. */
+function formOf(thing: Thing, { form, level }: Pen): ThingForm {
+  return { isBrief: form.isBrief && (isRound(thing) || thing.shape === 'volume' || level.pods !== 'names') };
 }
 
 /** Its wires run in its second row, and end at the area of its key. */

@@ -28,7 +28,8 @@ function controlOf(control: PictureControl, { scene }: Brush): Phrase {
     case 'switch':
       return [pressable(`[${control.isOn ? words.switchOff : words.switchOn}]`, buttonOf(control))];
     case 'delete':
-      return [pressable('×', buttonOf(control))];
+      // It is faint, so that it is not taken for the sign of a failure.
+      return [pressable('×', buttonOf(control), 'dim')];
     case 'send':
       return [pressable(`[${control.name}]`, buttonOf(control))];
   }
