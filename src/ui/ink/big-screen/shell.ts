@@ -13,7 +13,7 @@ import { menuRows } from '../parts/completion-menu.ts';
 import { sceneLabel } from '../parts/scene-label.ts';
 import type { Row } from '../rows.ts';
 import { senderOf } from '../scene/by-node/large/strip.ts';
-import { sceneSize } from '../scene/sheet.ts';
+import { sceneSize } from '../scene/parts/room.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import type { Theme } from '../theme.ts';
 import { type Output, outputOf, promptRows } from '../work/output.ts';

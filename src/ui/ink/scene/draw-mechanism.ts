@@ -13,8 +13,8 @@ import { healthStyle, type Theme } from '../theme.ts';
 import { moveRow } from './move-row.ts';
 import { notesInRow } from './parts/notes.ts';
 import { asManyAsFit, type Phrase, paintPhrase, span } from './parts/phrase.ts';
+import { sceneSize } from './parts/room.ts';
 import { visitStyles } from './parts/visitor.ts';
-import { sceneSize } from './sheet.ts';
 
 const stripLength = 8;
 

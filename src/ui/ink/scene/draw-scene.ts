@@ -7,7 +7,7 @@ import { drawMechanism, mechanismInRow } from './draw-mechanism.ts';
 import { notesInRow } from './parts/notes.ts';
 import { type Phrase, paintPhrase } from './parts/phrase.ts';
 import type { SceneRoom } from './parts/room.ts';
-import { sceneSize } from './sheet.ts';
+import { sceneSize } from './parts/room.ts';
 
 export { sceneSize };
 

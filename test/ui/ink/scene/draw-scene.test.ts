@@ -1,216 +1,183 @@
-/** The two scenes in characters, from data that is written by hand. */
-import { expect, test } from 'vitest';
-import { podHealth } from '../../../../src/ui/cluster/cluster-view.ts';
-import { drawScene, drawSceneRow } from '../../../../src/ui/ink/scene/draw-scene.ts';
-import { createTheme } from '../../../../src/ui/ink/theme.ts';
-import { describeScene } from '../../../../src/ui/pictures/scene/describe-scene.ts';
-import { podOf, podsOf } from '../../../../src/ui/pictures/scene/pods.ts';
-import type { MachinesScene, Note, PathScene, Scene, Tier } from '../../../../src/ui/pictures/scene/scene.ts';
-import { cells } from '../../../../src/ui/words/line.ts';
+/** The arrangement by owner in characters, from scenes that are written by hand. */
+import { describe, expect, test } from 'vitest';
+import { clickAt } from '../../../../src/ui/ink/rows.ts';
+import { drawScene } from '../../../../src/ui/ink/scene/draw-scene.ts';
+import type { SceneRoom } from '../../../../src/ui/ink/scene/parts/room.ts';
+import { asciiLine, createTheme } from '../../../../src/ui/ink/theme.ts';
+import type { PictureControl } from '../../../../src/ui/pictures/controls/control.ts';
+import { broken } from '../../../../src/ui/pictures/facts/thing.ts';
+import { type ByOwnerScene, type Note, noAttention } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
+import { levelsOf } from '../../../../src/ui/pictures/scene/levels.ts';
+import {
+  byOwner,
+  detail,
+  group,
+  link,
+  owner,
+  pod,
+  pods,
+  samples,
+  shop,
+  thing,
+  tier,
+} from '../../pictures/scene/samples.ts';
+import { expectGolden } from '../golden.ts';
 
 const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
-const drawn = (scene: Scene) => ['', ...drawScene(scene, theme).map(({ text }) => text.trimEnd())].join('\n');
-const inRow = (scene: Scene, width = 78) => drawSceneRow(scene, width, theme)?.text;
+const coloured = createTheme({ hasColour: true, isAscii: false });
 
-const place = (name: string, key = name) => ({ key, name, tone: 'plain' as const });
-const pods = (owner: string, states: string[], nodes: string[] = [], wanted = 0) =>
-  podsOf(
-    states.map((state, index) => {
-      const health = podHealth(state, true);
-      const node = nodes[index] ?? '';
-      return podOf({ namespace: 'shop', name: `${owner}-${index}`, node, state, health, ready: '', restarts: 0 });
-    }),
-    { owner, count: wanted },
-  );
-const box = (name: string, ready: string, states: string[], nodes?: string[]) => ({
-  ...place(name, `deployment/${name}`),
-  kind: 'Deployment',
-  ready,
-  pods: pods(name, states, nodes),
-});
-const pill = (kind: string, name: string) => ({ ...place(name, `${kind.toLowerCase()}/${name}`), kind });
-const tier = (name: string, ready: string, states: string[], wire: Tier['wire'] = 'meant'): Tier => ({
-  wire,
-  pill: pill('Service', name),
-  box: box(name, ready, states),
-});
-const note = (moment: Note['moment'], at: string | undefined, text: string, more: Partial<Note> = {}): Note => ({
-  moment,
-  at,
-  text,
-  tone: moment === 'mended' ? 'well' : 'failing',
-  ...more,
-});
-const running = (count: number) => Array<string>(count).fill('Running');
-const path = (tiers: Tier[], notes: Note[] = []): PathScene => ({
-  kind: 'path',
-  language: 'en',
-  showsNodes: false,
-  paths: [{ tiers }],
-  notes,
-});
-
-function shop(api: Tier, strip: string, notes: Note[], further: Tier[] = []): PathScene {
-  const visits = [...strip].map((sign) => (sign === '■' ? 'ok' : 'failed'));
-  const tone = strip.endsWith('■') ? 'well' : 'failing';
-  const result = strip.endsWith('■') ? '200 OK' : 'no answer';
-  const visitor = { ...place('laptop'), tone, visits, sent: 8, request: '/orders', result } as const;
-  const ingress: Tier = { wire: 'meant', pill: pill('Ingress', 'shop') };
-  const tiers = [ingress, tier('web', '2/2', running(2)), api, tier('db', '1/1', running(1)), ...further];
-  return { ...path([], notes), paths: [{ visitor, tiers }] };
+function drawn(scene: ByOwnerScene, height: number, room: Partial<SceneRoom> = {}): string {
+  return drawScene(scene, { width: 78, height, theme, ...room })
+    .map(({ text }) => text.trimEnd())
+    .join('\n');
 }
 
-const symptom = shop(tier('api', '2/2', [...running(2), 'ErrImageNeverPull']), '■■■✗✗✗✗✗', [
-  note('symptom', 'deployment/api', 'ErrImageNeverPull'),
-]);
-const cause = 'web calls port 8080; api has 8888';
-
-test('a path shows its symptom, then its cause, then its repair, and nothing moves', () => {
-  expect(drawn(symptom)).toBe(`
-             Ingress     Service      Service      Service
-laptop ────▸ ( shop ) ─▸ ( web ) ───▸ ( api ) ───▸ ( db )
-■■■✗✗✗✗✗                 ╭──┴──────╮  ╭──┴──────╮  ╭──┴─────╮
-✗ /orders                │ ● ●     │  │ ● ● ✗   │  │ ●      │
-  no answer              ╰ web 2/2 ╯  ╰ api 2/2 ╯  ╰ db 1/1 ╯
-                                      ✗ ErrImageNeverPull`);
-  expect(inRow(symptom)).toBe('■■■✗✗✗✗✗ /orders ─▸ shop ─▸ web ●● ─▸ api ●●✗ ErrImageNeverPull ─▸ db ●');
-  const broken = shop(tier('api', '2/2', running(2), 'broken'), '✗✗✗✗✗✗✗✗', [note('cause', 'service/api', cause)]);
-  expect(drawn(broken)).toMatchInlineSnapshot(`
-    "
-                 Ingress     Service      Service      Service
-    laptop ────▸ ( shop ) ─▸ ( web ) ╌╌╌✗ ( api ) ───▸ ( db )
-    ✗✗✗✗✗✗✗✗                 ╭──┴──────╮  ╭──┴──────╮  ╭──┴─────╮
-    ✗ /orders                │ ● ●     │  │ ● ●     │  │ ●      │
-      no answer              ╰ web 2/2 ╯  ╰ api 2/2 ╯  ╰ db 1/1 ╯
-                                   ✗ web calls port 8080; api has 8888"
-  `);
-  const repair = note('mended', 'service/api', 'port 8888 → 8080', { was: cause });
-  const mended = shop(tier('api', '2/2', running(2), 'mended'), '✗✗✗✗■■■■', [repair]);
-  expect(drawn(mended)).toMatchInlineSnapshot(`
-    "
-                 Ingress     Service      Service      Service
-    laptop ────▸ ( shop ) ─▸ ( web ) ━━━▸ ( api ) ───▸ ( db )
-    ✗✗✗✗■■■■                 ╭──┴──────╮  ╭──┴──────╮  ╭──┴─────╮
-    ● /orders                │ ● ●     │  │ ● ●     │  │ ●      │
-      200 OK                 ╰ web 2/2 ╯  ╰ api 2/2 ╯  ╰ db 1/1 ╯
-            ✓ port 8888 → 8080  was: web calls port 8080; api has 8888"
-  `);
-  expect(describeScene(mended)).toContain(`Fixed: Service api: port 8888 → 8080 (was: ${cause}).`);
-});
-
-test('a long path keeps the tiers around its trouble, and counts the others', () => {
-  const further = [tier('queue', '12/14', [...running(12), 'Error', 'Error']), tier('mail', '1/1', running(1))];
-  const long = shop(
-    tier('api', '2/2', running(2)),
-    '■■■■■■■■',
-    [note('symptom', 'deployment/queue', 'Error')],
-    further,
+test('the samples look as in their golden frames', () => {
+  const frames = Object.entries(samples).flatMap(([name, scene]) =>
+    [7, 1].map((height) => `# ${name}, 78×${height}\n${drawn(scene, height)}\n`),
   );
-  expect(drawn(long)).toMatchInlineSnapshot(`
-    "
-                       Service    Service   Service       Service
-    laptop ────▸ +2 ─▸ ( api ) ─▸ ( db ) ─▸ ( queue ) ──▸ ( mail )
-    ■■■■■■■■           ╭──┴──╮    ╭──┴─╮    ╭──┴───────╮  ╭──┴───╮
-    ● /orders          │ ● ● │    │ ●  │    │ ●×12 ✗×2 │  │ ●    │
-      200 OK           ╰ api ╯    ╰ db ╯    ╰ queue ───╯  ╰ mail ╯
-                                            ✗ Error"
-  `);
-});
-
-test('a path without boxes shows what is missing, and a box may name the nodes of its pods', () => {
-  const secret = { ...pill('Secret', 'cafe-ca'), isMissing: true };
-  const tiers: Tier[] = [
-    { wire: undefined, pill: pill('Certificate', 'payments') },
-    { wire: 'meant', pill: pill('ClusterIssuer', 'cafe-ca') },
-    { wire: 'broken', pill: secret },
+  const roomy = [
+    `# rollingUpdate, 118×16\n${drawn(samples.rollingUpdate, 16, { width: 118 })}\n`,
+    `# rollingUpdate, large print\n${drawn(samples.rollingUpdate, 14, { width: 98, isLarge: true })}\n`,
+    `# tenWorkloads, 118×18\n${drawn(samples.tenWorkloads, 18, { width: 118 })}\n`,
   ];
-  const overdue = note('symptom', 'certificate/payments', 'renewal overdue', { tone: 'waiting' });
-  expect(drawn(path(tiers, [note('cause', secret.key, 'does not exist'), overdue]))).toMatchInlineSnapshot(`
-    "
-    Certificate        ClusterIssuer      Secret
-    ( payments ) ────▸ ( cafe-ca ) ╌╌╌╌╌✗ ┆ cafe-ca ┆
-    ▲ renewal overdue                     ✗ does not exist
-
-
-    "
-  `);
-  const spread = box('web', '3/4', [...running(3), 'Pending'], ['node-2', 'node-1', 'node-1']);
-  expect(drawn({ ...path([{ wire: undefined, box: spread }]), showsNodes: true })).toMatchInlineSnapshot(`
-    "
-    ╭ Deployment ───────╮
-    │ ● ●     ●       ○ │
-    │ node-1  node-2    │
-    ╰ web 3/4 ──────────╯
-
-    "
-  `);
+  expectGolden('scenes-by-owner', [...frames, ...roomy].join('\n'));
 });
 
-const component = (name: string) => ({ ...place(name), copies: [] });
-const machines: MachinesScene = {
-  kind: 'machines',
-  language: 'en',
-  you: place('you'),
-  apiServer: component('API server'),
-  etcd: component('etcd'),
-  controllers: { ...component('controllers'), pods: pods('cart', [], [], 3) },
-  scheduler: { ...component('scheduler'), pods: pods('cart', ['Pending', 'Pending', 'Pending']) },
-  nodes: [1, 1, 0].map((count, index) => ({ ...place(`node-${index + 1}`), pods: pods('cart', running(count)) })),
-  notes: [
-    note('symptom', 'controllers', '3 not created', { tone: 'waiting' }),
-    note('symptom', 'scheduler', '3 Pending', { tone: 'waiting' }),
-    note('fact', undefined, 'cart: 2 of 8 Ready', { tone: 'plain' }),
-  ],
-};
-
-test('the machines show where pods pile up, and then why', () => {
-  expect(drawn(machines)).toBe(`
-you ─▸ ( API server ) ─▸ ( etcd )
-   ╭──────────┴────┬─────────────┬───────────┬───────────╮
-╭──┴──────────╮ ╭──┴────────╮ ╭──┴──────╮ ╭──┴──────╮ ╭──┴──────╮
-│ ◌ ◌ ◌       │ │ ○ ○ ○     │ │ ●       │ │ ●       │ │         │
-╰ controllers ╯ ╰ scheduler ╯ ╰ node-1 ─╯ ╰ node-2 ─╯ ╰ node-3 ─╯
-▲ 3 not created ▲ 3 Pending   cart: 2 of 8 Ready`);
-  expect(inRow(machines)).toBe('cart  ◌◌◌ not created   ○○○ Pending   ●● Ready');
-  const notes = [
-    note('cause', 'controllers', 'quota is full'),
-    note('cause', 'scheduler', 'exits: unknown flag --policy-config-file'),
-  ];
-  expect(drawn({ ...machines, scheduler: { ...machines.scheduler, tone: 'failing' }, notes })).toMatchInlineSnapshot(`
-    "
-    you ─▸ ( API server ) ─▸ ( etcd )
-       ╭──────────┴────┬─────────────┬───────────┬───────────╮
-    ╭──✗──────────╮ ╭╌╌✗╌╌╌╌╌╌╌╌╮ ╭──┴──────╮ ╭──┴──────╮ ╭──┴──────╮
-    │ ◌ ◌ ◌       │ ┆ ○ ○ ○     ┆ │ ●       │ │ ●       │ │         │
-    ╰ controllers ╯ ╰ scheduler ╯ ╰ node-1 ─╯ ╰ node-2 ─╯ ╰ node-3 ─╯
-    ✗ quota is full ✗ exits: unknown flag --policy-config-file"
-  `);
+test('every sign has a form in ASCII', () => {
+  for (const scene of Object.values(samples))
+    for (const height of [1, 7, 20]) expect(asciiLine(drawn(scene, height).replaceAll('◌', ''))).not.toContain('?');
 });
 
-test('a note below its box does not seem to continue a note that had to stand apart', () => {
-  const notes = [note('symptom', 'node-2', 'NotReady'), note('symptom', 'node-3', '1 ImagePullBackOff')];
-  expect(
-    drawn({ ...machines, notes })
-      .split('\n')
-      .at(-1),
-  ).toBe('✗ node-2: NotReady   ✗ node-3: 1 ImagePullBackOff');
+describe('more room shows more', () => {
+  test('the levels drop further details, then the details of the subject, then names', () => {
+    const scene = { ...samples.rollingUpdate, askedDetails: ['address'], furtherDetails: ['node', 'label'] } as const;
+    const levels = levelsOf(scene).map((level) => `${level.pods} ${level.details.join()}`.trim());
+    expect([...new Set(levels)]).toEqual(['names address,node', 'names address', 'names', 'signs', 'counts']);
+  });
+
+  test('a higher room never loses the details of the subject', () => {
+    for (let height = 4; height <= 20; height++)
+      expect(drawn(samples.configMap, height)).toContain('SPECIAL=cheesecake');
+  });
+
+  test('many pods become a count, and one in trouble keeps its name', () => {
+    const many = Array.from({ length: 40 }, (_, index) => pod(`p${index}`, index === 20 ? 'failing' : 'ready'));
+    const scene = byOwner([group([tier({ owners: [owner('Deployment', 'web', many)] })])]);
+    expect(drawn(scene, 6)).toMatch(/✗ p20.*\+ ●×36/);
+    expect(drawn(scene, 1)).toBe('Deployment web ●×39 ✗ CrashLoopBackOff');
+  });
+
+  test('details that are left out are counted, and a picked label stays', () => {
+    const labels = [...'abcdefgh'].map((name) => detail('label', name, 'x'));
+    const scene = byOwner([group([tier({ pods: pods([pod('web', 'ready', labels)]) })])], {
+      askedDetails: ['label'],
+      attention: { ...noAttention, picked: ['h=x'] },
+    });
+    expect(drawn(scene, 8)).toContain('✓ h=x +2');
+  });
+
+  test('the first group keeps its box, and the others are named below it', () => {
+    const names = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth'];
+    const groups = names.map((name) => group([tier({ owners: [owner('Deployment', name, [pod(`${name}-0`)])] })]));
+    const picture = drawn(byOwner(groups), 6);
+    expect(picture).toMatch(/╰ (Deployment )?first/);
+    for (const name of names) expect(picture).toContain(name);
+  });
+
+  test('a long path keeps its order, and in one row its trouble', () => {
+    expect(drawn(samples.tenWorkloads, 6)).toMatch(/web.*cart.*catalog.*checkout.*payment.*api.*db/s);
+    expect(drawn(samples.tenWorkloads, 1)).toMatch(/api ✗✗ CrashLoopBackOff.*\+\d more$/);
+  });
 });
 
-test('no scene outgrows its size or cuts a word, whatever its names and notes are', () => {
-  for (const length of [1, 9, 20, 40, 63]) {
-    const name = 'n'.repeat(length);
-    const notes = [
-      note('cause', `service/${name}`, 'word '.repeat(length).trim()),
-      note('symptom', name, '日本\x1b[2J'),
-    ];
-    const nodes = machines.nodes.map((node) => ({ ...node, name, pods: pods(name, [...running(120), 'Error']) }));
-    for (const scene of [shop(tier(name, '9/9', running(9)), '■✗', notes), { ...machines, nodes, notes }]) {
-      const rows = drawScene(scene, theme).map(({ text }) => text);
-      expect(rows).toHaveLength(6);
-      for (const row of rows) expect(cells(row), rows.join('\n')).toBeLessThanOrEqual(66);
-      expect(rows.join('\n')).not.toContain('\x1b');
-      expect(rows.join('\n').match(/word/g)?.length ?? length).toBe(length);
-      for (const width of [10, 40, 66]) expect(cells(inRow(scene, width) ?? '')).toBeLessThanOrEqual(width);
-    }
-  }
+describe('wires', () => {
+  const service = thing('service', 'Service', 'web');
+  const [ready, unready, gone] = [pod('aaaaa'), pod('bbbbb', 'unready'), pod('ccccc', 'gone')];
+  const scene = byOwner([
+    group([tier({ services: [service], owners: [owner('StatefulSet', 'web', [ready, unready, gone])] })]),
+  ]);
+  const above = (picture: string, name: string) => {
+    const rows = picture.split('\n');
+    const y = rows.findIndex((row) => row.includes(name));
+    return rows[y - 1]?.[(rows[y]?.indexOf(name) ?? 0) - 2];
+  };
+
+  test.each([5, 6])('lead only to the pods that have a link, in %i rows', (height) => {
+    const picture = drawn(
+      { ...scene, links: [link('traffic', service, ready), link('traffic', service, gone, broken(''))] },
+      height,
+    );
+    expect([ready, unready, gone].map(({ name }) => above(picture, name))).toEqual([
+      '▾',
+      expect.stringMatching(/[─╌]/),
+      '✗',
+    ]);
+  });
+
+  test('do not exist without a link', () => {
+    for (const height of [1, 2, 5, 12]) expect(drawn(scene, height)).not.toMatch(/[▾▸┴┬]/);
+  });
+
+  test('are thick where the latest request has passed', () => {
+    const links = [link('traffic', service, ready)];
+    const trips = [{ key: '1', way: [service.key, ready.key], isAnswered: true }];
+    expect(drawn({ ...scene, links }, 6)).not.toMatch(/[━┃]/);
+    expect(drawn({ ...scene, links, trips }, 6)).toMatch(/[━┃]/);
+  });
+});
+
+describe('notes', () => {
+  const was = 'web calls port 8080; api has 8888';
+  const at = 'service/default/api';
+  const mended: Note = { moment: 'mended', health: 'good', at, text: 'port 8888 → 8080', was };
+
+  test.each([1, 2, 4, 6, 12])('a cause and its repair are said in %i rows', (height) => {
+    expect(drawn(samples.incident, height)).toContain(`✗ ${was}`);
+    expect(drawn(shop(['web', 'api'], 'ready', [mended]), height)).toContain('port 8888 → 8080');
+  });
+
+  test('a repair names its former cause, and leaves nothing red', () => {
+    const picture = drawn(shop(['web', 'api'], 'ready', [mended]), 8, { theme: coloured });
+    expect(picture).toContain(`was: ${was}`);
+    expect(picture).not.toContain('\x1b[31m');
+  });
+
+  test('a symptom that a pod already says is not repeated', () => {
+    const symptom: Note = {
+      moment: 'symptom',
+      health: 'broken',
+      at: 'deployment/default/api',
+      text: 'CrashLoopBackOff',
+    };
+    expect(drawn(shop(['api'], 'failing', [symptom]), 8)).toBe(drawn(shop(['api'], 'failing'), 8));
+  });
+});
+
+test('a rollout keeps the height and the width of its picture', () => {
+  const [rolling] = samples.rollingUpdate.groups;
+  const calm = rolling?.tiers.map((each) => ({
+    ...each,
+    owners: each.owners.map((deployment) => ({ ...deployment, owners: deployment.owners.slice(0, 1) })),
+  }));
+  const groups = [group(calm ?? [], { visitors: rolling?.visitors ?? [] })];
+  const before = { ...samples.rollingUpdate, groups, links: samples.rollingUpdate.links.slice(0, -1) };
+  const outline = (picture: string) => picture.split('\n').map((row, y) => (y < 2 ? 0 : row.length));
+  for (const height of [6, 7, 9])
+    expect(outline(drawn(before, height))).toEqual(outline(drawn(samples.rollingUpdate, height)));
+});
+
+test('a click on a name opens its X-ray, and a control sits on its thing', () => {
+  const at = 'deployment/default/menu';
+  const more = { label: 'Add a replica', line: 'kubectl scale deployment menu --replicas=4' };
+  const controls: PictureControl[] = [{ kind: 'replicas', at, name: 'menu', count: 3, fewer: undefined, more }];
+  const rows = drawScene(samples.rollingUpdate, { width: 78, height: 7, theme, controls });
+  const click = (text: string) => {
+    const row = rows.find((each) => each.text.includes(text));
+    return clickAt(row, row?.text.indexOf(text) ?? 0);
+  };
+  expect(click('mh4f4')).toEqual({ kind: 'command', command: 'xray', argument: 'pod/default/mh4f4' });
+  expect(click('[+]')).toEqual({ kind: 'touch', key: `more ${at}` });
+  expect(click('[−]')).toBeUndefined();
+  expect(drawn(samples.rollingUpdate, 7)).not.toContain('[+]');
 });

@@ -12,3 +12,6 @@ export interface SceneRoom extends PaneSize {
   /** Without it nothing travels. */
   readonly traffic?: TrafficView | undefined;
 }
+
+/** The least room in which a close-up or a statechart is drawn whole. */
+export const sceneSize = { width: 66, height: 6 };

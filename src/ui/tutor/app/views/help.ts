@@ -1,5 +1,6 @@
 /** The short help, with what matters on the open screen, and the full help, with every word, key and sign. */
 
+import { STRIP_SIGNS } from '../../../../lessons/texts/strip-block.ts';
 import { podSigns } from '../../../pictures/scene/signs.ts';
 import { glyphs, type Health } from '../../../words/health.ts';
 import { type KnownWord, words, wordsOf } from '../../core/tutor-words.ts';
@@ -36,6 +37,10 @@ const legend: readonly (readonly [sign: string, meaning: keyof Text['help']['sig
   [glyphs.unknown, 'unknown', 'unknown'],
   [glyphs.unrevealed, 'unrevealed', 'unrevealed'],
   ['◆', 'leader', 'good'],
+  [STRIP_SIGNS.ok, 'answered', 'good'],
+  ['#2', 'revision', 'unrevealed'],
+  ['─▸', 'wire', 'unrevealed'],
+  ['╌▸', 'staleWire', 'warning'],
   [goalSigns.kept, 'kept', 'warning'],
   [goalSigns.met, 'passed', 'good'],
   [standingSigns.placed, 'placed', 'off'],

@@ -73,6 +73,6 @@ test('the legend has each sign of pods, components and lessons exactly once', ()
       entries.filter(([name]) => name === sign),
       sign,
     ).toHaveLength(1);
-  const inAscii = Object.values(podSigns).map(asciiLine);
+  const inAscii = [...new Set(Object.values(podSigns))].map(asciiLine);
   expect(new Set(inAscii).size).toBe(inAscii.length);
 });
