@@ -70,7 +70,7 @@ const headerAndPrompt = 2;
 /** The rule and one row. */
 const leastOutput = 2;
 /** Each gap is made only if the scene keeps this many rows, or those that it wants. */
-const sceneRowsAfterGap = [7, 9];
+const sceneRowsAfterGap = { usual: [7, 9], high: [5, 8] };
 
 export const noScene: SceneNeeds = { rowsIn: () => 0, wanted: 0, kept: 0 };
 
@@ -124,7 +124,7 @@ function heightOf({ gaps, scene, text }: Band, { isSideBySide }: Needs): number 
 /** The band when the step opens. */
 function plannedBand(size: ScreenSize, { isSideBySide, output, scene, text: [text], toDo }: Needs): Band {
   const beside = size.height - headerAndPrompt - toDo.planned - (isSideBySide ? 0 : text);
-  const afterGaps = sceneRowsAfterGap.slice(0, isSideBySide || text === 0 ? 1 : 2);
+  const afterGaps = sceneRowsAfterGap[isHigh(size) ? 'high' : 'usual'].slice(0, isSideBySide || text === 0 ? 1 : 2);
   const wanted = scene.wanted + (scene.wanted > 0 && isHigh(size) ? afterGaps.length : 0);
   const free = Math.max(beside - output.share, Math.min(wanted, beside - leastOutput - 1), scene.kept, 1);
   const sceneGaps = afterGaps.filter((least, gap) => free - gap > Math.max(scene.wanted || least, scene.kept)).length;
