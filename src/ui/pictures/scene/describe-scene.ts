@@ -3,7 +3,7 @@
 import type { Language } from '../../../sim/lib/language.ts';
 import { neutralise } from '../../words/line.ts';
 import { describeChart } from '../charts/describe-chart.ts';
-import { isFault, type Owner, type Pod, type Visitor } from '../facts/thing.ts';
+import { isFault, type Owner, type Visitor } from '../facts/thing.ts';
 import { type Note, thingsOf } from './cluster-scene.ts';
 import { clusterSentences, visitSentences } from './description/cluster.ts';
 import { speakerOf, titleOf } from './description/things.ts';
@@ -53,14 +53,14 @@ function drawingOf(scene: Scene): string[] {
 /** The symptom of a box with a pod in trouble is that pod's state, which has a sentence of its own. */
 function isSaidOfPods({ at, moment }: Note, scene: Scene): boolean {
   if (moment !== 'symptom' || scene.kind !== 'byOwner') return false;
-  const podsOf = ({ owners, pods }: Owner): Pod[] => [...pods.listed, ...owners.flatMap(podsOf)];
-  const pods = scene.groups
+  const hasFault = ({ owners, pods }: Owner): boolean => pods.counts.some(isFault) || owners.some(hasFault);
+  return scene.groups
     .flatMap(({ tiers }) => tiers)
-    .flatMap((tier) => [
-      ...tier.pods.listed.filter(({ key }) => key === at),
-      ...tier.owners.filter(({ key }) => key === at).flatMap(podsOf),
-    ]);
-  return pods.some((pod) => isFault(pod) && !pod.isMissing);
+    .some(
+      ({ owners, pods }) =>
+        pods.listed.some((pod) => pod.key === at && isFault(pod)) ||
+        owners.some((owner) => owner.key === at && hasFault(owner)),
+    );
 }
 
 function noteOf(note: Note, scene: Scene): string {

@@ -64,6 +64,26 @@ test.each(sweep(culprits, oneIn(3)))(
   60_000,
 );
 
+test.each(
+  sweep(
+    [
+      ['inside-fine', /cp-2: NotReady/],
+      ['service-selector', /wbe/],
+      ['exit-137', /128Mi/],
+    ] as const,
+    oneIn(3),
+  ),
+)(
+  '%s: neither arrangement shows the wrong value or the failed machine while the learner looks for it',
+  async (id, clue) => {
+    const { run, map } = await open(id);
+    await run.observe();
+    expect(map()).toContain('Problem');
+    expect(map()).not.toMatch(clue);
+  },
+  60_000,
+);
+
 test('the cause is not marked while the learner may choose again, nor before its evidence', async () => {
   for (const [id, isPrintedFirst] of [
     ['new-nodes-empty', true],

@@ -43,26 +43,30 @@ export function absenceOf(subject: Subject, target: string): State & { readonly 
   return isSolved || isCause ? emptyPlace(words.missing) : { ...broken(words.missing), isMissing: true };
 }
 
+/** What has only just been made, deleted or asked for by a pod is on its way, and no fault. */
 export function statusOf(subject: Subject, object: KubeObject): State {
   const status = settledStatusOf(subject, object);
-  const isNew = Math.abs(secondsSince(subject, object.metadata.creationTimestamp)) < patienceSeconds;
-  return isNew && isFault(status) ? working(status.word) : status;
+  if (!isFault(status)) return status;
+  const { creationTimestamp, deletionTimestamp } = object.metadata;
+  const [user] = object.kind === 'PersistentVolumeClaim' ? usersOf(subject.world, targetOf(object)) : [];
+  const times = [creationTimestamp, deletionTimestamp, user?.metadata.creationTimestamp];
+  return times.some((time) => Math.abs(secondsSince(subject, time)) < patienceSeconds) ? working(status.word) : status;
 }
 
 function settledStatusOf(subject: Subject, object: KubeObject): State {
   const words = objectWordsIn[subject.language];
   const { kind, metadata } = object;
   const at = (field: string) => textAt(object, field);
-  if (metadata.deletionTimestamp) return working('Terminating');
+  if (metadata.deletionTimestamp) return warning('Terminating');
   const vital = valuesAt(object, 'status.conditions').filter((each) => vitalConditions.test(textAt(each, 'type')));
   const failed = vital.find((condition) => textAt(condition, 'status') !== 'True');
   if (failed) return broken(kind === 'Node' ? 'NotReady' : words.not(textAt(failed, 'type')));
   if (at('spec.unschedulable') === 'true') return warning('SchedulingDisabled');
-  if (at('status.readyToUse') === 'false') return working('READYTOUSE false');
+  if (at('status.readyToUse') === 'false') return warning('READYTOUSE false');
   if (secondsSince(subject, at('status.renewalTime')) > 60) return warning(words.overdue);
   if (at('spec.type') === 'LoadBalancer' && valuesAt(object, 'status.loadBalancer.ingress').length === 0)
-    return working('EXTERNAL-IP <pending>');
-  if (kind === 'Gateway' && at('status.addresses.value') === '') return working(words.without('ADDRESS'));
+    return warning('EXTERNAL-IP <pending>');
+  if (kind === 'Gateway' && at('status.addresses.value') === '') return warning(words.without('ADDRESS'));
   if (kind === 'HorizontalPodAutoscaler') return statusOfAutoscaler(object);
   if (kind === 'PodDisruptionBudget' && at('status.disruptionsAllowed') === '0') return warning(words.noDisruptions);
   const phase = kind === 'CertificateSigningRequest' && !at('status.conditions.type') ? 'Pending' : at('status.phase');
@@ -72,7 +76,7 @@ function settledStatusOf(subject: Subject, object: KubeObject): State {
   // Most classes create no volume until a pod uses the claim.
   const isUnused = kind === 'PersistentVolumeClaim' && usersOf(subject.world, targetOf(object)).length === 0;
   if (isUnused && (!subject.focus || isBuilding(subject))) return neutral(phase);
-  return (findKind(kind) || /Pending|ing$/.test(phase) ? working : neutral)(excerptOf(phase));
+  return (findKind(kind) || /ing$/.test(phase) ? warning : neutral)(excerptOf(phase));
 }
 
 /** kubectl's column TARGETS. */
@@ -82,7 +86,7 @@ function statusOfAutoscaler(scaler: KubeObject): State {
   const [, load, wanted] = /(\d+)%\/(\d+)%/.exec(targets) ?? [];
   const canGrow = Number(textAt(scaler, 'status.currentReplicas')) < Number(textAt(scaler, 'spec.maxReplicas'));
   const isBehind = canGrow && Number(load) > tolerance * Number(wanted);
-  return (isBehind || targets.includes('<unknown>') ? working : neutral)(targets);
+  return (isBehind || targets.includes('<unknown>') ? warning : neutral)(targets);
 }
 
 /** The first columns of `kubectl get` that say more than the object's name, its age and its state. */

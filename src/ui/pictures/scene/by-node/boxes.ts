@@ -33,6 +33,8 @@ export function boxesOf(machines: Machines, pods: readonly Pod[]): { nodes: Node
       ? shown
       : shown.toSorted((a, b) => urgencyOf(machines, b) - urgencyOf(machines, a)).slice(0, boxesOfLargeCluster);
   const others = shown.filter((machine) => !boxed.includes(machine));
+  // If the symptom is that the API fails, the one machine that is not Ready would give the cause away.
+  const hidesPlanes = machines.isSecret && !machines.entries.some((entry) => /^nodes?(\/|$)/.test(entry));
   return {
     nodes: [
       ...shown
@@ -43,7 +45,7 @@ export function boxesOf(machines: Machines, pods: readonly Pod[]): { nodes: Node
     planes: planes
       .filter((machine) => !boxed.includes(machine))
       .slice(0, mostControlPlanes)
-      .map(({ thing }) => thing),
+      .map(({ thing }) => (hidesPlanes ? { ...thing, ...unrevealed } : thing)),
   };
 }
 

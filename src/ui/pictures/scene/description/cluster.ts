@@ -35,6 +35,8 @@ import {
 
 /** A failure counts for this many cells of a strip. */
 const recentVisits = 20;
+/** A visitor that waits for a slow answer is silent for fewer cells than this. */
+const silentVisits = 6;
 
 export function clusterSentences(drawn: ClusterScene): string[] {
   const scene = withDistinctNames(drawn);
@@ -97,7 +99,7 @@ function visitorSentences(speaker: Speaker, visitor: Visitor): string[] {
 export function visitSentences(speaker: Speaker, outcomes: readonly (Visit['outcome'] | 'ok')[]): string[] {
   const { words } = speaker;
   if (outcomes.length === 0) return [];
-  if (outcomes.at(-1) === 'silent') return [words.sendsNothing];
+  if (outcomes.slice(-silentVisits).every((outcome) => outcome === 'silent')) return [words.sendsNothing];
   const recent = outcomes.slice(-recentVisits);
   const problems = [
     ...(recent.includes('failed') ? [words.requestsFail] : []),
