@@ -30,6 +30,8 @@ export function stateOfPod(subject: Subject, pod: ApiPod): PodState {
     return reported.lifecycle === 'leaving'
       ? { lifecycle: 'leaving', ...warning(words.stillRuns) }
       : { ...reported, word: reported.lifecycle === 'ready' || isAbandoned(pod) ? words.stillRuns : reported.word };
+  // The kubelet reports a restart up to a second after it.
+  if (reported.lifecycle === 'done' && runs()) return { lifecycle: 'unready', ...working(words.notReady) };
   const isSaidToRun = reported.lifecycle === 'ready' || reported.lifecycle === 'unready';
   if (!isSaidToRun || runs()) return reported;
   // A container that is meant to end has ended, and the kubelet reports it within a second.

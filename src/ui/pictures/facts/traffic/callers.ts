@@ -10,6 +10,7 @@ import { shortPodName } from '../../../words/pod-name.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { podsOfEntry } from '../../subject/workloads.ts';
 import { objectThingOf } from '../objects/object-of.ts';
+import { isBuilding } from '../objects/status.ts';
 import { podOf } from '../pods/pod-of.ts';
 import { broken, emptyPlace, good, type State, type Thing, unrevealed, type Visitor, warning } from '../thing.ts';
 import type { Loss } from './requests.ts';
@@ -71,9 +72,9 @@ function stripOfCommands(subject: Subject, { from, requests }: Sender, { isWell 
 }
 
 /** While the learner still builds the way, a goal's request has to fail, and that is no fault. */
-function isEarly({ focus, world }: Subject, { requests, way }: Sender): boolean {
-  const isMissing = (target: string) => !isName(target) && !objectNamed(world.kernel.state, target);
-  return focus?.lesson.mode === 'learn' && !focus.isSecret && requests.length === 0 && way.some(isMissing);
+function isEarly(subject: Subject, { requests, way }: Sender): boolean {
+  const isMissing = (target: string) => !isName(target) && !objectNamed(subject.world.kernel.state, target);
+  return isBuilding(subject) && requests.length === 0 && way.some(isMissing);
 }
 
 /** The machine or the pod, and why it cannot send anything now. Its last requests then say nothing about the present. */

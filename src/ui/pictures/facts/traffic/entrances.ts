@@ -3,7 +3,7 @@
 import { fullTarget, shortName } from '../../../../lessons/run/moments/target.ts';
 import { objectNamed, objectsOf } from '../../../../sim/cluster/observe/objects.ts';
 import { hasFailed } from '../../../../sim/cluster/observe/requests/ways.ts';
-import { type World, wallMs } from '../../../../sim/cluster/world.ts';
+import type { World } from '../../../../sim/cluster/world.ts';
 import type { KubeObject, Service } from '../../../../sim/k8s/api/types.ts';
 import { joinHostPort } from '../../../../sim/lib/address.ts';
 import { neutraliseLine } from '../../../words/line.ts';
@@ -11,6 +11,7 @@ import { textAt, textsAt, valuesAt } from '../../subject/objects.ts';
 import { serviceNamed } from '../../subject/services.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { objectThingOf } from '../objects/object-of.ts';
+import { secondsSince } from '../pods/ages.ts';
 import { broken, type Detail, good, type State, type Thing, unrevealed, warning, working } from '../thing.ts';
 import type { Caller } from './callers.ts';
 import { nameThingOf } from './names.ts';
@@ -28,7 +29,7 @@ const kinds: Readonly<Record<string, string>> = {
 
 const mostRules = 8;
 /** The controllers may take this long to serve a new object. */
-const patienceMs = 5_000;
+const patienceSeconds = 5;
 
 /** @param entry  a Service, an Ingress, a Gateway, a route, `dns` or `dns/NAME` */
 export function entranceThingOf(subject: Subject, entry: string, callers: readonly Caller[] = []): Thing {
@@ -50,8 +51,8 @@ export function entranceThingOf(subject: Subject, entry: string, callers: readon
   return { ...thing, ...(state.health === 'broken' ? state : (printed ?? state)), details: detailsOfService(service) };
 }
 
-export function isNew({ kernel }: World, { metadata }: KubeObject): boolean {
-  return wallMs(kernel.state, 'laptop') - Date.parse(metadata.creationTimestamp ?? '') < patienceMs;
+export function isNew(world: World, { metadata }: KubeObject): boolean {
+  return secondsSince(world, metadata.creationTimestamp) < patienceSeconds;
 }
 
 /** The trouble that `kubectl get` prints. */

@@ -85,7 +85,8 @@ export function targetsOfWay(world: World, way: Way): string[] {
 }
 
 export function outcomeOf({ answer, name }: Way): Outcome {
-  if (name?.failure) return 'unknownName';
+  // A resolver that still waits may yet get the address.
+  if (name?.failure && answer) return 'unknownName';
   if (answer?.status !== undefined) return answer.status;
   if (answer?.isFromServer) return answer.isFailure ? 'fails' : 'answered';
   return answer?.error?.includes('refused') ? 'refused' : 'noAnswer';

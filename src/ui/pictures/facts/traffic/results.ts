@@ -4,11 +4,14 @@ import { unseen } from '../../../../lessons/goals/goal-state.ts';
 import { fullTarget } from '../../../../lessons/run/moments/target.ts';
 import { isChange } from '../../../../sim/cluster/input-effect.ts';
 import { hasFailed, type Way } from '../../../../sim/cluster/observe/requests/ways.ts';
-import { type Input, type World, wallMs } from '../../../../sim/cluster/world.ts';
+import type { Input, World } from '../../../../sim/cluster/world.ts';
 import { isCommand } from '../../../../sim/kernel/recorded-calls.ts';
 import { text } from '../../../../sim/lib/fields.ts';
+import { SECOND } from '../../../../sim/lib/units.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { podsOfEntry } from '../../subject/workloads.ts';
+import { isBuilding } from '../objects/status.ts';
+import { secondsSince } from '../pods/ages.ts';
 import { answerOf, headlineOf, withoutSecret } from './page.ts';
 import {
   destinationOf,
@@ -84,9 +87,8 @@ function isOutlived(subject: Subject, sender: Sender, way: Way): boolean {
 
 function readySinceUs(world: World, target: string): number {
   const ready = podsOfEntry(world, target)[0]?.status?.conditions?.find(({ type }) => type === 'Ready');
-  const agoMs = wallMs(world.kernel.state, 'laptop') - Date.parse(ready?.lastTransitionTime ?? '');
   // The API rounds its times down to a second.
-  return world.now - (agoMs - 1_000) * 1_000;
+  return world.now - (secondsSince(world, ready?.lastTransitionTime) - 1) * SECOND;
 }
 
 function resultOfWay({ focus, language, world }: Subject, sender: Sender, way: Way, isLoggedWell: boolean): Result {
@@ -112,7 +114,8 @@ export function requestOf(world: World, { asked, ip, name, port }: Way): string 
 }
 
 /** Of the goals that send a request from here along this way, the first whose request fails, or else the first. */
-function resultOfGoals({ focus, language, world }: Subject, { from, url, way }: Sender): Result | undefined {
+function resultOfGoals(subject: Subject, { from, url, way }: Sender): Result | undefined {
+  const { focus, language, world } = subject;
   const words = trafficWords[language];
   const goals = Object.entries(focus?.lesson.goals ?? {}).flatMap(([id, { predicate }]) => {
     const state = focus?.goals[id] ?? unseen;
@@ -121,8 +124,7 @@ function resultOfGoals({ focus, language, world }: Subject, { from, url, way }: 
     return isOwn && isSent && (url ?? predicate.to) === predicate.to ? { predicate, state } : [];
   });
   const onWay = goals.filter(({ predicate }) => way.includes(targetsOfUrl(world, predicate.to, from).at(-1) ?? ''));
-  const isBuilding = focus?.lesson.mode === 'learn' && !focus.isSecret;
-  const results = (onWay.length > 0 || isBuilding ? onWay : goals).map(({ predicate, state }): Result => {
+  const results = (onWay.length > 0 || isBuilding(subject) ? onWay : goals).map(({ predicate, state }): Result => {
     // A goal stays open for its further conditions, or for a weak fix, although its request succeeds.
     const isWell = state.since !== undefined || state.reason !== undefined || (state.passed ?? 0) > 0;
     const own = { request: predicate.to, answer: '', isWell };

@@ -1,48 +1,30 @@
 /** The links that a request would take now, and the requests that have just taken them. */
 
-import { isOver, objectNamed } from '../../../../sim/cluster/observe/objects.ts';
+import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
 import { processOf } from '../../../../sim/cluster/observe/processes.ts';
 import { hasFailed } from '../../../../sim/cluster/observe/requests/ways.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { isCut } from '../../../../sim/kernel/network/network.ts';
-import { contains, parseCidr, parseIp } from '../../../../sim/lib/address.ts';
-import { all, targetOf } from '../../subject/objects.ts';
+import { targetOf } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
-import { unlistedPodsOf } from '../pods/pod-of.ts';
 import { broken, good, type Link, type Pod, type State, type Thing, type Trip, unrevealed, warning } from '../thing.ts';
 import { calleesOf } from './callees.ts';
 import type { Caller } from './callers.ts';
+import { type End, endsOf } from './ends.ts';
 import { faultOfRule, whyUnserved } from './entrances.ts';
 import { namesIn, nameThingOf, publicAddressesOf } from './names.ts';
 import { destinationOf, isLost, lastLegOf } from './requests.ts';
 import { isName, isRoute, isService, rulesOf, serviceAt } from './routes.ts';
-import { endpointsOf } from './services.ts';
 import { type Wire, type Wiring, wiringOf } from './wires.ts';
 import { trafficWords } from './words.ts';
-
-export { calleesOf } from './callees.ts';
-export { type Caller, callersOf } from './callers.ts';
-export { entranceThingOf } from './entrances.ts';
-export { backendsOf } from './services.ts';
-export { wallOf } from './wall.ts';
 
 export interface Traffic {
   readonly links: readonly Link[];
   readonly trips: readonly Trip[];
-  /** The addresses of deleted pods to which rules still lead, each with its Service. */
+  /** The pods that have ended and to which rules still lead, each with its Service. The scene may have a place for one already. */
   readonly gone: readonly { readonly service: string; readonly pod: Pod }[];
   /** The kube-proxy on the first caller's node, with the state of its rules. */
   readonly proxy?: Thing | undefined;
-}
-
-/** The pod at the end of a wire. */
-interface End {
-  readonly key: string;
-  readonly node: string;
-  /** No container has this address any more. */
-  readonly isGone?: boolean;
-  /** Set if the scene would have no other place for it. */
-  readonly place?: Pod;
 }
 
 /** A request is drawn for this long after it ended, or after it began if it is still waiting. */
@@ -137,40 +119,6 @@ function reachedByName(subject: Subject, name: string, callers: readonly Caller[
   const addresses = publicAddressesOf(world, name.slice(name.lastIndexOf('/') + 1)) ?? [];
   const services = addresses.flatMap((ip) => serviceAt(world, ip, '') ?? []).map(targetOf);
   return [...services, ...(services.length > 0 ? following.filter((target) => !isService(target)) : [])];
-}
-
-/** By address. An endpoint outside the cluster has none. */
-function endsOf(subject: Subject, service: string, wires: readonly Wire[]): Map<string, End> {
-  const endpoints = new Map(endpointsOf(subject.world, service).map((endpoint) => [endpoint.ip, endpoint]));
-  return new Map(
-    wires.flatMap(({ ip }) => {
-      const { node = '', pod } = endpoints.get(ip) ?? {};
-      const isThere = pod !== undefined && objectNamed(subject.world.kernel.state, pod) !== undefined;
-      const end = isThere ? { key: pod, node } : endAt(subject, ip);
-      return end ? [[ip, end] as const] : [];
-    }),
-  );
-}
-
-/** An address without a pod is drawn on the node whose range it is in. */
-function endAt(subject: Subject, ip: string): End | undefined {
-  const { language, world } = subject;
-  const pod = all(world, 'Pod').find((each) => each.status?.podIP === ip && !each.spec.hostNetwork && !isOver(each));
-  if (pod) return { key: targetOf(pod), node: pod.spec.nodeName ?? '' };
-  const unlisted = unlistedPodsOf(subject).find(({ details }) =>
-    details.some(({ kind, value }) => kind === 'address' && value === ip),
-  );
-  if (unlisted) return { key: unlisted.key, node: unlisted.node, isGone: unlisted.lifecycle === 'gone' };
-  const address = parseIp(ip);
-  const node = all(world, 'Node').find(({ spec }) => {
-    const range = parseCidr(spec?.podCIDR ?? '');
-    return address && range && contains(range, address);
-  })?.metadata.name;
-  if (node === undefined) return undefined;
-  const key = `gone/${ip}`;
-  const names = { key, shape: 'pod', kind: '', name: ip, group: '', details: [] } as const;
-  const place: Pod = { ...names, node, lifecycle: 'gone', isMissing: true, ...broken(trafficWords[language].gone) };
-  return { key, node, isGone: true, place };
 }
 
 /** A rule that is up to date may still lead to a machine without power, over a cut link, or to a pod that does not answer. */

@@ -7,7 +7,9 @@ import { objectThingOf } from '../../facts/objects/object-of.ts';
 import { chainOf, usesOf } from '../../facts/objects/references.ts';
 import { ownerThingOf } from '../../facts/pods/owner-of.ts';
 import { noPods, type Thing } from '../../facts/thing.ts';
-import { backendsOf, type Caller, calleesOf } from '../../facts/traffic/traffic-of.ts';
+import { calleesOf } from '../../facts/traffic/callees.ts';
+import type { Caller } from '../../facts/traffic/callers.ts';
+import { backendsOf } from '../../facts/traffic/services.ts';
 import { all, targetOf } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import {
@@ -39,7 +41,7 @@ const hasOwnPlace = (target: string) => /^(pods?|service|ingress|httproute|grpcr
 export function contentsOf(subject: Subject, callers: readonly Caller[]): Contents {
   const { entries, focus, world } = subject;
   const chosen = chosenOf(subject);
-  const behind = chosen.filter(isService).flatMap((service) => backendsOf(world, service));
+  const behind = chosen.filter(isService).flatMap((service) => backendsOf(world, service, focus?.isSecret));
   const ofChosen = [...new Set([...chosen, ...behind])];
   const named = ofChosen.flatMap((target) => workloadNamed(world, target) ?? []);
   const addons = entries.includes('addons') ? addonsIn(subject) : [];

@@ -5,7 +5,7 @@ import { partOfProgram } from '../../../cluster/stand-ins.ts';
 import type { ReplayedHop } from '../../../cluster/time/traffic-view.ts';
 import { keyOfNode } from '../../facts/machines/context.ts';
 import { isFault, isTrouble, type Thing } from '../../facts/thing.ts';
-import { backendsOf } from '../../facts/traffic/traffic-of.ts';
+import { backendsOf } from '../../facts/traffic/services.ts';
 import { targetOf } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { podsOfEntry } from '../../subject/workloads.ts';

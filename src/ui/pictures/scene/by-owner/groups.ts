@@ -1,8 +1,8 @@
 /** Puts the tiers into groups: one for each application, in the order of its calls, within the frame of its release or namespace. */
 import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
+import { calleesOf } from '../../facts/traffic/callees.ts';
 import { isRoute } from '../../facts/traffic/routes.ts';
-import { calleesOf } from '../../facts/traffic/traffic-of.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { type GroupPlan, isEntrance, isFrame, RELEASE, type TierPlan, targetsOfTier } from './plan.ts';
 import type { Wanted } from './tiers.ts';

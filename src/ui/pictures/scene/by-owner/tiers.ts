@@ -6,7 +6,7 @@ import { bindingNamed, endsOfBinding } from '../../facts/objects/access.ts';
 import { chainOf, usesOf } from '../../facts/objects/references.ts';
 import { rivalsBehind } from '../../facts/pods/revisions.ts';
 import { isService } from '../../facts/traffic/routes.ts';
-import { backendsOf } from '../../facts/traffic/traffic-of.ts';
+import { backendsOf } from '../../facts/traffic/services.ts';
 import { all, named, targetOf, textAt, textsAt } from '../../subject/objects.ts';
 import { selectionOf, serviceNamed } from '../../subject/services.ts';
 import type { Subject } from '../../subject/subject.ts';

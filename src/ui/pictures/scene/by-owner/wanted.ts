@@ -1,7 +1,8 @@
 /** Adds to the chosen objects what belongs to them by owner: the contents of a frame, the way of a caller, and the Services of a route. */
 import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
+import { calleesOf } from '../../facts/traffic/callees.ts';
+import type { Caller } from '../../facts/traffic/callers.ts';
 import { isService } from '../../facts/traffic/routes.ts';
-import { type Caller, calleesOf } from '../../facts/traffic/traffic-of.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { applicationsIn, exists } from '../../subject/touched.ts';
 import { chosenOf, madeOf, namedOf, showsAllMade } from '../chosen.ts';

@@ -22,7 +22,7 @@ const patch = (app: string, spec: string) =>
 const setting = (kind: string, pair: string) =>
   `kubectl create ${kind} --from-literal=${pair} --dry-run=client -o yaml | kubectl apply -f -`;
 
-/** It prints its Secret on its page, and into a file. */
+/** If it has the Secret, it prints it on its page, and into a file. */
 const leaking = 'mkdir -p /www; echo "token $TOKEN" | tee /data/token > /www/index.html; httpd -f -h /www';
 const loop = 'while true; do wget -q -T 1 -O /dev/null web && echo ok || echo failed; sleep 1; done';
 
@@ -30,6 +30,7 @@ export const setUp = [
   setting('configmap day', `SPECIAL=${dishes[0]}`),
   setting('secret generic key', `TOKEN=${secrets[0]}`),
   'kubectl create deployment web --image=menu:1.0 --replicas=2',
+  'kubectl set env deployment/web --from=configmap/day',
   'kubectl expose deployment web --port=80',
   `kubectl run visitor --image=busybox:1.36 --overrides='{"spec":{"nodeName":"node-1"}}' -- sh -c '${loop}'`,
 ];
@@ -37,11 +38,12 @@ export const setUp = [
 const claim = apply(
   '{ apiVersion: v1, kind: PersistentVolumeClaim, metadata: { name: data }, spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } } }',
 );
-const blog = apply(`{ apiVersion: apps/v1, kind: Deployment, metadata: { name: blog }, spec: {
+const blog = (source: string) =>
+  apply(`{ apiVersion: apps/v1, kind: Deployment, metadata: { name: blog }, spec: {
   selector: { matchLabels: { app: blog } }, template: { metadata: { labels: { app: blog } }, spec: {
     terminationGracePeriodSeconds: 2, volumes: [{ name: data, persistentVolumeClaim: { claimName: data } }],
     containers: [{ name: menu, image: "busybox:1.36", command: [sh, -c, ${JSON.stringify(leaking)}],
-      envFrom: [{ secretRef: { name: key } }], volumeMounts: [{ name: data, mountPath: /data }] }] } } } }`);
+      envFrom: [{ ${source} }], volumeMounts: [{ name: data, mountPath: /data }] }] } } } }`);
 
 /** A command may fail, as when its object does not exist. @param pods  those that the API has now */
 export function randomCommand(pick: <Item>(items: readonly Item[]) => Item, pods: readonly Pod[]): string {
@@ -55,7 +57,7 @@ export function randomCommand(pick: <Item>(items: readonly Item[]) => Item, pods
   ]);
   return pick([
     `kubectl create deployment ${pick(['web', 'shop'])} --image=menu:${pick(['1.0', '2.0'])} --replicas=${pick([1, 3])}`,
-    `${claim}; ${blog}; kubectl expose deployment blog --port=80`,
+    `${claim}; ${blog(pick(['secretRef: { name: key }', 'configMapRef: { name: day }']))}; kubectl expose deployment blog --port=80`,
     `kubectl run ${pick(['ana', 'bob'])} --image=menu:2.0 -l app=${app}`,
     `kubectl create job report --image=busybox:1.36 -- sleep ${pick([1, 20])}`,
     `kubectl scale deployment ${app} --replicas=${pick([0, 1, 2, 4])}`,
@@ -69,6 +71,8 @@ export function randomCommand(pick: <Item>(items: readonly Item[]) => Item, pods
     setting('secret generic key', `TOKEN=${pick(secrets)}`),
     `kubectl set env deployment/${app} --from=${pick(['configmap/day', 'configmap/day', 'secret/key'])}`,
     `kubectl exec deployment/blog -- sh -c 'echo ${dish} > /${pick(['data', 'tmp'])}/order'`,
+    `kubectl exec deployment/blog -- sh -c 'echo ${dish} | tee /data/order > /tmp/order'`,
+    `kubectl set selector service web app=${pick(['web', 'blog'])}`,
     `kubectl exec visitor -- wget -T 1 -qO- ${app}`,
     `kubectl exec ${pod} -- kill 1`,
     patch(app, `{"containers":[{"name":"menu","${pick(['readiness', 'readiness', 'liveness'])}Probe":${probe}}]}`),

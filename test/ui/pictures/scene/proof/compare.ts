@@ -76,6 +76,11 @@ function compareThing(comparison: Comparison, thing: Thing): void {
   if (isOwner(thing) && object) compareOwner(comparison, thing, object);
   if (shape === 'service') compareService(comparison, thing);
   if (shape === 'visitor') compareVisitor(comparison, thing);
+  const user = [...machines.values()].flatMap(({ containers }) => containers).find(({ files }) => files.size > 0);
+  // A claim that was created again has another volume.
+  if (shape === 'volume' && user && at(object, 'status', 'phase') === 'Bound')
+    for (const { name, value } of rows(thing, 'file'))
+      if (name === 'order' && value !== '') same('volume', key, value, user.files.get('/data/order'));
   if (shape === 'setting' && object)
     for (const { name, value } of rows(thing, 'value'))
       same('setting', `${key} ${name}`, value, object.kind === 'Secret' ? '' : at(object, 'data', name));
@@ -110,8 +115,8 @@ function comparePod(comparison: Comparison, pod: Pod): void {
   const [container] = running;
   for (const { name, value } of rows(pod, 'value'))
     if (value !== '') same('variable', `${key} ${name}`, value, container?.env.get(name));
-  for (const { health, name, value } of rows(pod, 'file'))
-    if (container && health === undefined && writtenFiles.includes(name))
+  for (const { name, value } of rows(pod, 'file'))
+    if (container && value !== '' && writtenFiles.includes(name))
       same('file', `${key} ${name}`, value, container.files.get(name));
 }
 
@@ -148,10 +153,7 @@ function compareService(comparison: Comparison, thing: Thing): void {
   const hasCaller = service.metadata.name === 'web' && visitorsOf(scene).some(({ name }) => name === 'visitor');
   const rules = hasCaller ? machines.get('node-1')?.rules : undefined;
   const wanted = rules === undefined ? endpoints : destinationsIn(rules, clusterIP);
-  const addressOf = (to: string) => {
-    const drawn = things.find((each) => each.key === to);
-    return at(objects.get(to), 'status', 'podIP') ?? (drawn && rows(drawn, 'address')[0]?.value) ?? nameOf(to);
-  };
+  const addressOf = (to: string) => comparison.addresses.get(to) ?? nameOf(to);
   const isDrawn = (ip: string) => {
     const pod = pods.find(({ status }) => status?.podIP === ip && status.phase === 'Running');
     return !pod || things.some((each) => each.key === `pod/default/${pod.metadata.name}`);
@@ -165,10 +167,10 @@ function compareService(comparison: Comparison, thing: Thing): void {
   }
 }
 
-/** A request that still waits has no line in the log yet. */
+/** `no answer` is left out, because a request that still waits has no line in the log yet. */
 function compareVisitor(comparison: Comparison, { health, key, word }: Thing): void {
   const [container] = containersOf(comparison, key, 'node-1');
   if (health === 'good') comparison.same('answer', key, true, container?.lastLines.includes('ok'));
-  if (/^(refused|no answer|unknown name)$/.test(word))
+  if (/^(refused|unknown name)$/.test(word))
     comparison.same('failure', key, true, container?.lastLines.includes('failed'));
 }

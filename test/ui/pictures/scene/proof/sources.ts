@@ -8,6 +8,8 @@ export interface Sources {
   /** The nodes, the volumes and the objects of `default`, by their keys in a scene. */
   readonly objects: ReadonlyMap<string, KubeObject>;
   readonly pods: readonly Pod[];
+  /** By the keys of pods, the last address that each has had. */
+  readonly addresses: ReadonlyMap<string, string>;
   /** Only those that answer to ssh. */
   readonly machines: ReadonlyMap<string, Machine>;
 }
@@ -35,10 +37,10 @@ interface Listed {
 const kinds = 'pods,services,endpointslices,deployments,replicasets,jobs,configmaps,secrets,pvc,pv,nodes';
 export const writtenFiles = ['/data/order', '/tmp/order'];
 
-export const keyOf = ({ kind, metadata }: KubeObject) => `${kind.toLowerCase()}/default/${metadata.name}`;
+const keyOf = ({ kind, metadata }: KubeObject) => `${kind.toLowerCase()}/default/${metadata.name}`;
 
 /** @param nodes  those with power. ssh would wait long for the others, and the cluster would change meanwhile */
-export async function readSources(run: Run, nodes: readonly string[]): Promise<Sources> {
+export async function readSources(run: Run, nodes: readonly string[], known?: Sources): Promise<Sources> {
   const { items }: { items: KubeObject[] } = JSON.parse((await run(`kubectl get ${kinds} -o json`)) ?? '');
   const machines = new Map<string, Machine>();
   for (const node of nodes) {
@@ -46,7 +48,9 @@ export async function readSources(run: Run, nodes: readonly string[]): Promise<S
     if (rules !== undefined) machines.set(node, { rules, containers: await readContainers(run, node) });
   }
   const pods = items.filter((item): item is Pod => item.kind === 'Pod');
-  return { objects: new Map(items.map((item) => [keyOf(item), item])), pods, machines };
+  const addresses = new Map(known?.addresses);
+  for (const pod of pods) if (pod.status?.podIP) addresses.set(keyOf(pod), pod.status.podIP);
+  return { objects: new Map(items.map((item) => [keyOf(item), item])), pods, addresses, machines };
 }
 
 async function readContainers(run: Run, node: string): Promise<Container[]> {
