@@ -4,7 +4,8 @@ import { fullTarget } from '../../../lessons/run/moments/target.ts';
 import { justDeletedPods } from '../facts/pods/ages.ts';
 import type { DetailKind } from '../facts/thing.ts';
 import { urlOfVariable } from '../facts/traffic/callees.ts';
-import { partsOfUrl, targetsOfUrl } from '../facts/traffic/routes.ts';
+import { isService, partsOfUrl, targetsOfUrl } from '../facts/traffic/routes.ts';
+import { backendsOf } from '../facts/traffic/services.ts';
 import { isOfMachines } from '../subject/entries.ts';
 import { hostsOf } from '../subject/hosts.ts';
 import { targetOf } from '../subject/objects.ts';
@@ -91,13 +92,18 @@ export function madeOf(subject: Subject): string[] {
 
 /**
  * In the order of their first change, so that each keeps its place. A talk's stage draws all pods anyway.
+ * The subject of an earlier step makes room for the present one, until it is touched again.
  * While the cause is secret there are none, because a script or a file that the learner was told to use may be the cause.
  */
 function touchedOf(subject: Subject): string[] {
   const { entries, focus, world } = subject;
   if (entries.includes('stage') || focus?.beganAtUs === undefined || focus.isSecret) return [];
+  const { earlierEntries = [], stepBeganAtUs = 0 } = focus;
+  const earlier = namedOf({ ...subject, entries: [...new Set(earlierEntries)] }).flatMap((target) =>
+    isService(target) ? [target, ...backendsOf(world, target)] : target,
+  );
   return touchesSince(world, focus.beganAtUs)
-    .filter(({ target }) => isThere(subject, target))
+    .filter(({ lastUs, target }) => (lastUs >= stepBeganAtUs || !earlier.includes(target)) && isThere(subject, target))
     .slice(0, mostTouched)
     .sort((a, b) => a.first - b.first)
     .map(({ target }) => target);
@@ -130,7 +136,7 @@ export function chosenDetailsOf(subject: Subject): Pick<Arranged, 'askedDetails'
       detailsOfEntries.flatMap(([entry, ...kinds]) => (subjects.some((each) => entry.test(each)) ? kinds : [])),
     ),
   ];
-  const hasService = chosen.some((target) => target.startsWith('service/'));
+  const hasService = chosen.some(isService);
   // A lesson that teaches shows no detail that its text has not introduced.
   const isTeaching = focus?.lesson.mode === 'learn';
   const further: (DetailKind | false)[] = [

@@ -11,6 +11,8 @@ export interface Focus {
   readonly lesson: Pick<Lesson, 'demo' | 'namespace' | 'goals' | 'mode' | 'picture' | 'requests' | 'track'>;
   /** The lesson's own picture, which that of a step replaces. */
   readonly firstPicture?: readonly string[];
+  /** The entries of the earlier steps' pictures. */
+  readonly earlierEntries?: readonly string[];
   /** The parts of the close-up that the text has not introduced yet. */
   readonly laterParts?: readonly CloseUpPart[];
   /** The learner has not named a suspect yet: show the symptom, and nothing that explains it. */

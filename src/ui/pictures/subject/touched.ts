@@ -13,6 +13,7 @@ export interface Touch {
   readonly target: string;
   /** Orders the touches by their first request. */
   readonly first: number;
+  readonly lastUs: number;
 }
 
 /** Only so many inputs and objects are looked at, so that the cost grows with neither the session nor the cluster. */
@@ -35,7 +36,7 @@ export function touchesSince(world: World, sinceUs: number): Touch[] {
       if (!touch || undrawn.test(touch.target)) return;
       const known = touches.get(touch.target);
       touches.delete(touch.target);
-      touches.set(touch.target, known ?? touch);
+      touches.set(touch.target, { ...touch, first: (known ?? touch).first });
     });
     return [...touches.values()].reverse().slice(0, mostObjects);
   });
@@ -55,7 +56,7 @@ function touchOf(world: World, logged: LoggedInput, first: number): Touch | unde
   const namespace = (kind !== 'Namespace' && path.namespace) || 'default';
   const release = kind === 'Secret' ? /^sh\.helm\.release\.v1\.(.+)\.v\d+$/.exec(name)?.[1] : undefined;
   const own = release ? `release/${namespace}/${release}` : `${kind.toLowerCase()}/${namespace}/${name}`;
-  return { target: topOwnerOf(world, own), first };
+  return { target: topOwnerOf(world, own), first, lastUs: logged.at };
 }
 
 export function exists(world: World, target: string): boolean {

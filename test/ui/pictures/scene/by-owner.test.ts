@@ -112,9 +112,9 @@ test('a lesson adds what the learner has touched, in the order of the first touc
   const { run, subject, type, world } = await openCluster();
   await run(web, 'kubectl run old --image=nginx:1.27');
   const beganAtUs = world.now;
-  const line = async (isSecret = false) => {
+  const line = async (isSecret = false, step = {}) => {
     const focus = await focusOn(world, lessonOf(['deployment/web']), isSecret);
-    return outlineOf(sceneOf({ ...(await subject(focus.lesson)), focus: { ...focus, beganAtUs } }));
+    return outlineOf(sceneOf({ ...(await subject(focus.lesson)), focus: { ...focus, beganAtUs, ...step } }));
   };
   expect(await line()).toBe('[web 2/2]');
   await run(
@@ -127,6 +127,7 @@ test('a lesson adds what the learner has touched, in the order of the first touc
     'kubectl run no --image=x --dry-run=server',
   );
   expect(await line()).toBe('[web 2/2] | [once 1/1] | day>');
+  expect(await line(false, { earlierEntries: ['job/once'], stepBeganAtUs: world.now })).toBe('[web 2/2] | day>');
   await run('kubectl set env deployment/web --from=configmap/day', 'kubectl delete job once');
   expect(await line()).toBe('day>[web 2/2]');
   expect(await line(true)).toBe('[web 2/2]');

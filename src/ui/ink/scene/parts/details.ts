@@ -31,10 +31,12 @@ export function detailOf(detail: Detail, brush: Brush, widest = widestDetail): P
   const forms = formsOf(detail, brush);
   const worded = forms.map((form) => separated([sign, form, [span(word, style)]]));
   const bare = forms.map((form) => separated([sign, form]));
-  // The word of a trouble matters more than the rest of the row.
-  const order = hasTrouble(detail)
-    ? [worded[0], bare[0], ...worded, ...bare]
-    : worded.flatMap((each, at) => [each, bare[at]]);
+  // The word of a trouble matters more than the rest of the row, and a container's restarts more than its image.
+  const first = hasTrouble(detail) ? [worded[0], bare[0]] : [];
+  const order =
+    hasTrouble(detail) || detail.kind === 'container'
+      ? [...first, ...worded, ...bare]
+      : worded.flatMap((each, at) => [each, bare[at]]);
   return firstThatFits(
     order.filter((form) => form !== undefined),
     widest,

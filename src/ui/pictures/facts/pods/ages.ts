@@ -11,7 +11,7 @@ import type { Subject } from '../../subject/subject.ts';
 /** Pods and other objects may take this long to come or go before they count as waiting. */
 const patienceSeconds = 10;
 /** A deleted pod keeps its place for this long. */
-const goneSeconds = 12;
+const goneSeconds = 10;
 const mostGone = 12;
 
 /** @returns NaN without a time */

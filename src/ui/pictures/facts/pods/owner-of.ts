@@ -24,8 +24,8 @@ export type OwnerObject = ReplicaSet | WorkloadObject;
 
 const mostSets = 4;
 const mostJobs = 3;
-/** With more pods, the deleted ones leave no place. */
-const mostWithGone = 12;
+/** Deleted pods keep their places only up to this many pods, so that the others keep their names in a small room. */
+const mostWithGone = 8;
 
 export function ownerThingOf(subject: Subject, workload: OwnerObject): Owner {
   if (workload.kind === 'Deployment') return deploymentOf(subject, workload);
@@ -93,13 +93,13 @@ function ownPodsOf(subject: Subject, workload: Exclude<OwnerObject, CronJob | De
   const { kind, metadata } = workload;
   const own = all(world, 'Pod', metadata.uid ?? '-');
   const shown = kind === 'Job' || own.every(isOver) ? own : own.filter(isShown);
-  const gone = shown.length > mostWithGone ? [] : justDeletedPods(subject);
-  const objects = [...shown, ...gone.filter((pod) => pod.metadata.ownerReferences?.[0]?.uid === metadata.uid)];
+  const gone = justDeletedPods(subject).filter((pod) => pod.metadata.ownerReferences?.[0]?.uid === metadata.uid);
+  const objects = [...shown, ...gone.reverse().slice(0, Math.max(0, mostWithGone - shown.length))];
   const things = podThingsOf(subject, objects.sort(kind === 'StatefulSet' ? byOrdinal : oldestFirst));
   const isComplete = kind === 'Job' && isTrue(workload, 'Complete');
   const pods = isComplete ? things.map((pod) => ({ ...pod, health: 'off' }) as const) : things;
   const isComing = isRecent(world, metadata.creationTimestamp) || pods.some(({ health }) => health === 'working');
-  const health = isComing || objects.length > shown.length ? 'working' : 'warning';
+  const health = isComing || gone.length > 0 ? 'working' : 'warning';
   return podsOf(pods, lackingPodsOf(subject, workload), targetOf(workload), health);
 }
 

@@ -74,6 +74,7 @@ export function focusOf(run: LessonPlay, language: Language): Focus {
   return {
     lesson: { ...lesson, goals, picture: pictureAt(lesson, stepIndex) },
     firstPicture: lesson.picture,
+    earlierEntries: lesson.steps.slice(0, stepIndex).flatMap((_, index) => pictureAt(lesson, index)),
     laterParts: laterPartsAt(lesson, stepIndex),
     isSecret,
     goals: state.goals,
