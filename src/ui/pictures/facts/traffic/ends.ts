@@ -45,7 +45,7 @@ function endAt(subject: Subject, ip: string): End | undefined {
   const listed = all(subject.world, 'Pod').filter(hasAddress);
   const alive = listed.find((pod) => !isOver(pod));
   if (alive) return endOf(alive);
-  const ended = justDeletedPods(subject.world).findLast(hasAddress) ?? listed[0];
+  const ended = justDeletedPods(subject).findLast(hasAddress) ?? listed[0];
   const place = ended ? podOf(subject, ended) : placeOfAddress(subject, ip);
   return place && { key: place.key, node: place.node, isGone: ['done', 'gone'].includes(place.lifecycle), place };
 }
