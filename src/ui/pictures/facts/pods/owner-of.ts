@@ -20,7 +20,7 @@ import { podsOf, podThingsOf } from './pod-of.ts';
 import { revisionOfOwner } from './revisions.ts';
 import { podWords } from './words.ts';
 
-export type OwnerObject = ReplicaSet | WorkloadObject;
+type OwnerObject = ReplicaSet | WorkloadObject;
 
 const mostSets = 4;
 const mostJobs = 3;

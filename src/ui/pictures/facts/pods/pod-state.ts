@@ -10,7 +10,7 @@ import { broken, emptyPlace, good, type Pod, warning, working } from '../thing.t
 import { isDeleted, isRecent, secondsSince } from './ages.ts';
 import { podWords } from './words.ts';
 
-export type PodState = Pick<Pod, 'health' | 'isMissing' | 'lifecycle' | 'word'>;
+type PodState = Pick<Pod, 'health' | 'isMissing' | 'lifecycle' | 'word'>;
 
 export function stateOfPod(subject: Subject, pod: ApiPod): PodState {
   const { focus, language, world } = subject;

@@ -24,7 +24,7 @@ const english = {
   paused: 'rollout paused',
 };
 
-export type PodWords = typeof english;
+type PodWords = typeof english;
 
 const spanish: PodWords = {
   notReady: 'sin Ready',
