@@ -250,13 +250,9 @@ test('the clock runs, goes back no further than the start, and returns to a mome
   expect(times).toEqual([0.75 * SECOND, 0]);
 });
 
-test('the scene can be chosen, and `why` finds the thing in trouble', () => {
+test('the scene has two arrangements, and `why` finds the thing in trouble', () => {
   const { cluster, inject } = webCluster();
-  const kinds = (['machines', 'path'] as const).map((kind) => {
-    cluster.chooseScene(kind);
-    return cluster.scene('en', true).kind;
-  });
-  expect(kinds).toEqual(['machines', 'path']);
+  expect([false, true].map((isSwitched) => cluster.scene('en', isSwitched).kind)).toEqual(['byNode', 'byOwner']);
   expect(cluster.why(['node/node-1'], en.why).name).toBe('');
   inject({ kind: 'power', host: 'node-1' });
   expect(cluster.why(['node/node-2', 'node/node-1'], en.why).name).toBe('node/node-1');

@@ -10,7 +10,9 @@ function after(seconds: number, { cluster, view }: Website) {
   const { pods, nodes } = cluster.cluster();
   return {
     pods: pods.flatMap(({ name, state }) => (name.startsWith('web-') ? state : [])).sort(),
-    fails: view('en').picture.requests?.seconds.slice(-12).includes('failed'),
+    fails: view('en')
+      .picture.visitors[0]?.visits.slice(-12)
+      .some(({ outcome }) => outcome === 'failed'),
     healthOf: (id: string) => nodes.flatMap(({ parts }) => parts).find((part) => part.id === id)?.health,
   };
 }
@@ -75,22 +77,22 @@ test("without kube-proxy a wire stays on a deleted pod, and the visitor's reques
   await website.flip('cp-1/kube-proxy');
   await website.deletePod();
   after(40, website);
-  const { nodes, service } = website.view('en').picture;
-  const pods = nodes.flatMap((node) => node.pods);
+  const { links, nodes } = website.view('en').picture;
+  const pods = nodes.flatMap((node) => node.pods.listed);
   const gone = pods.filter(({ lifecycle }) => lifecycle === 'gone').map(({ key }) => key);
-  const wires = service?.wires ?? [];
+  const wires = links.filter(({ from }) => from === 'service/default/web');
   expect([pods.length, gone.length, wires.length]).toEqual([4, 1, 3]);
   expect(wires.filter(({ health }) => health === 'broken').map(({ to }) => to)).toEqual(gone);
 
   const trips = Array.from({ length: 60 }, () => after(1, website) && website.view('en').picture.trips).flat();
   const endsOf = (isAnswered: boolean) =>
-    new Set(trips.filter((trip) => trip.isAnswered === isAnswered).map(({ to }) => to));
+    new Set(trips.filter((trip) => trip.isAnswered === isAnswered).map(({ way }) => way.at(-1)));
   expect([...endsOf(false)]).toEqual(gone);
   expect(endsOf(true)).toEqual(new Set(wires.filter(({ health }) => health === 'good').map(({ to }) => to)));
   expect(website.view('en').picture.proxy).toMatchObject({
     id: 'cp-1/kube-proxy',
     word: 'old rules',
-    detail: 'frozen',
+    details: [{ word: 'frozen' }],
   });
 });
 

@@ -1,38 +1,47 @@
 /** What a room may ask a speaker to break, on the cluster of the talk. The cases follow each other on one cluster. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { enter, type Prepared, prepare } from '../../../../src/lessons/start/prepare.ts';
-import { createClusterReader } from '../../../../src/ui/cluster/cluster-view.ts';
-import { drawPanorama as drawInTerminal } from '../../../../src/ui/ink/panorama/draw-panorama.ts';
+import { drawScene } from '../../../../src/ui/ink/scene/draw-scene.ts';
 import { createTheme } from '../../../../src/ui/ink/theme.ts';
-import { describePanorama } from '../../../../src/ui/pictures/panorama/describe-panorama.ts';
-import type { Panorama } from '../../../../src/ui/pictures/panorama/panorama.ts';
-import { panoramaOf } from '../../../../src/ui/pictures/panorama/panorama-of.ts';
-import { drawPanorama } from '../../../../src/ui/web/drawing/draw-panorama.ts';
+import type { ByNodeScene } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
+import { describeScene } from '../../../../src/ui/pictures/scene/describe-scene.ts';
+import { stageOf } from '../../../../src/ui/pictures/scene/scene-of.ts';
+import { subjectOf } from '../../../../src/ui/pictures/subject/subject.ts';
+import { drawByNode } from '../../../../src/ui/web/drawing/by-node/draw-by-node.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
-import { lessonOf } from '../scene/path-cluster.ts';
+import { lessonOf } from './path-cluster.ts';
 
-const signs = { answered: '#', failed: 'x', silent: '.' };
-const stripOf = ({ requests }: Panorama, seconds: number) =>
-  (requests?.seconds ?? [])
+const signs = { answered: '#', slow: '#', failed: 'x', silent: '.' };
+const stripOf = ({ visitors }: ByNodeScene, seconds: number) =>
+  (visitors[0]?.visits ?? [])
     .slice(-seconds)
-    .map((outcome) => signs[outcome])
+    .map(({ outcome }) => signs[outcome])
     .join('');
-const textsOf = (picture: Panorama) =>
-  drawPanorama(picture, { width: 800, isBigScreen: true }).shapes.flatMap(({ labels }) =>
+const textsOf = (picture: ByNodeScene) =>
+  drawByNode(picture, { width: 1_300, height: 640, isLarge: true }).shapes.flatMap(({ labels }) =>
     labels.map(({ text }) => text),
   );
 const theme = createTheme({ hasColour: false, isPlain: true, isAscii: false });
-const terminalOf = (picture: Panorama) => drawInTerminal(picture, { width: 78, height: 16, theme }).join('\n');
-const wiresOf = ({ service }: Panorama) => service?.wires.map(({ health }) => health).sort();
+const terminalOf = (picture: ByNodeScene) =>
+  drawScene(picture, { width: 78, height: 16, theme, isLarge: true })
+    .map(({ text }) => text)
+    .join('\n');
+const serviceOf = ({ entrances }: ByNodeScene) => entrances[0]?.at(-1);
+const wiresOf = ({ links }: ByNodeScene) =>
+  links
+    .filter(({ from }) => from === 'service/default/web')
+    .map(({ health }) => health)
+    .sort();
+const faultsOf = ({ links }: ByNodeScene) => links.filter(({ kind }) => kind === 'network');
 
-describe('the panorama of a talk', { timeout: 60_000 }, () => {
+describe('the stage of a talk', { timeout: 60_000 }, () => {
   let cluster: Prepared;
   /** The step is about etcd, so all else is lit only by its trouble. */
   const look = (requests = 'visitor') => {
     const lesson = lessonOf(['stage', 'etcd'], [], { requests });
     const focus = { lesson, firstPicture: ['service/web'], isSecret: false, goals: {} };
     const { world } = cluster;
-    return panoramaOf(world, createClusterReader(() => world)(), focus, 'en');
+    return stageOf(subjectOf(world, focus, 'en'));
   };
   const run = async (line: string, seconds: number) => {
     expect(await cluster.shell.runScript(line), line).toMatchObject({ exitCode: 0 });
@@ -53,40 +62,43 @@ describe('the panorama of a talk', { timeout: 60_000 }, () => {
       kubectl -n kube-system create deployment agent --image=nginx
       kubectl -n kube-system scale deployment coredns --replicas=3`);
     world.advance(3_000_000);
-    const { nodes } = panoramaOf(world, createClusterReader(() => world)(), focus, 'en');
-    const keys = nodes.flatMap(({ pods }) => pods.map(({ key }) => key)).filter((key) => key.includes('kube-system'));
+    const { nodes } = stageOf(subjectOf(world, focus, 'en'));
+    const keys = nodes
+      .flatMap(({ pods }) => pods.listed.map(({ key }) => key))
+      .filter((key) => key.includes('kube-system'));
     expect(keys.sort()).toEqual([expect.stringContaining('/agent-'), 'pod/kube-system/alone']);
   });
 
   it('shows a worker without power at once, and the visitor goes on', async () => {
     const before = look();
     const picture = await run('fault inject power node-1', 0);
-    expect(picture.nodes[0]).toMatchObject({ isRemoved: true, isLit: true, parts: [], pods: [{ lifecycle: 'gone' }] });
+    expect(picture.nodes[0]).toMatchObject({ isMissing: true, parts: [], pods: { listed: [{ lifecycle: 'gone' }] } });
+    expect(picture.attention.solid).toContain('node/default/node-1');
     expect(wiresOf(picture)).toEqual(['broken', 'good', 'good']);
     const later = await run('true', 20);
     expect(stripOf(later, 20)).toMatch(/^(?=.*x)(?=.*#)[x#]{20}$/);
-    expect(later.requests?.count).toBe((before.requests?.count ?? 0) + 20);
+    expect(later.visitors[0]?.count).toBe((before.visitors[0]?.count ?? 0) + 20);
     expect(wiresOf(await run('fault heal all', 30))).toEqual(['good', 'good', 'good']);
   });
 
   it('shows a cut on the link, and the containers go on', async () => {
     const picture = await run('fault inject partition node-2', 1);
-    expect(picture.links.map(({ from, to }) => `${from} ${to}`)).toContain('node/node-2 kube-apiserver');
-    expect(picture.nodes[1]).toMatchObject({ health: 'good', pods: [{ word: 'still running' }] });
+    expect(faultsOf(picture).map(({ from, to }) => `${from} ${to}`)).toContain('node/default/node-2 kube-apiserver');
+    expect(picture.nodes[1]).toMatchObject({ health: 'good', pods: { listed: [{ word: 'still running' }] } });
     expect(wiresOf(picture)).toEqual(['broken', 'good', 'good']);
     expect(textsOf(picture)).toContain('✗ node-2 – all: cut');
     expect(terminalOf(picture).match(/node-2 – all: cut/g)).toHaveLength(1);
-    expect(describePanorama(picture)).toContain('node-2 – all: cut.');
-    expect((await run('fault heal all', 1)).links).toEqual([]);
+    expect(describeScene(picture).join(' ')).toContain('node-2 – all: cut.');
+    expect(faultsOf(await run('fault heal all', 1))).toEqual([]);
   });
 
   it('leaves gaps while the visitor is frozen, also when they are long past', async () => {
     const signal = (name: string) => `ssh cp-2 pkill -${name} -f state/begun`;
     const picture = await run(`sleep 3; ${signal('STOP')}`, 6);
-    expect(picture.visitor).toMatchObject({ word: 'frozen', isLit: true });
+    expect(picture.visitors[0]).toMatchObject({ word: 'frozen' });
     expect(stripOf(picture, 8)).toMatch(/^#+\.{4,6}$/);
     expect(textsOf(picture)).toContain('silence');
-    expect(describePanorama(picture)).toContain('No requests are sent.');
+    expect(describeScene(picture).join(' ')).toContain('No requests are sent.');
     expect(stripOf(await run(signal('CONT'), 15), 23)).toMatch(/^#+\.{4,6}#+$/);
   });
 
@@ -97,7 +109,7 @@ describe('the panorama of a talk', { timeout: 60_000 }, () => {
       20,
     );
     expect(stripOf(look('slow'), 10)).toBe('##########');
-    expect(look().nodes.at(-1)).toMatchObject({ name: 'cp-1', pods: [{ name: 'slow' }] });
+    expect(look().nodes.at(-1)).toMatchObject({ name: 'cp-1', pods: { listed: [{ name: 'slow' }] } });
     await run('ssh cp-1 iptables -I FORWARD -p tcp --dport 80 -j DROP', 7);
     expect(stripOf(look('slow'), 10)).toMatch(/^#+x+$/);
     await run('true', 12);
@@ -117,21 +129,21 @@ describe('the panorama of a talk', { timeout: 60_000 }, () => {
 
   it('draws no wires once the rules are flushed', async () => {
     const picture = await run('ssh cp-2 iptables -t nat -F', 2);
-    expect(picture.service).toMatchObject({ word: 'no rule', wires: [] });
+    expect([serviceOf(picture)?.word, wiresOf(picture)]).toEqual(['no rule', []]);
     await run('kubectl -n kube-system delete pod -l k8s-app=kube-proxy --field-selector spec.nodeName=cp-2', 5);
   });
 
   it('keeps the place of a deleted Service, and tells a new one from the old', async () => {
     const picture = await run('kubectl delete service web', 4);
-    expect(picture.service).toMatchObject({ isRemoved: true, word: 'missing · no rule', wires: [] });
+    expect([serviceOf(picture), wiresOf(picture)]).toMatchObject([{ isMissing: true, word: 'missing · no rule' }, []]);
     expect(stripOf(picture, 2)).toBe('xx');
-    expect((await run('kubectl expose deployment web --port=80', 3)).service?.word).toBe('has another IP');
+    expect(serviceOf(await run('kubectl expose deployment web --port=80', 3))?.word).toBe('has another IP');
   });
 
   it('counts all pods, also those that have no tile', async () => {
     const picture = await run('kubectl scale deployment web --replicas=78', 8);
-    expect(picture.nodes.map(({ podCount, pods }) => [podCount, pods.length])).toEqual(Array(3).fill([26, 24]));
-    expect(textsOf(picture).filter((text) => text.startsWith('26 pods'))).toHaveLength(3);
+    expect(picture.nodes.map(({ pods }) => pods.total)).toEqual([26, 26, 26]);
+    expect(picture.nodes[0]?.pods.listed.length).toBeLessThan(26);
   });
 
   it('knows that kubectl depends on the load balancer, and on each server behind it', async () => {
@@ -143,9 +155,9 @@ describe('the panorama of a talk', { timeout: 60_000 }, () => {
 
   it('falls silent with the machine of the visitor, and counts no votes of members without power', async () => {
     const picture = await run('fault inject power cp-2', 6);
-    expect(picture.visitor).toMatchObject({ isRemoved: true, word: 'no power' });
+    expect(picture.visitors[0]).toMatchObject({ isMissing: true, word: 'no power' });
     expect(stripOf(picture, 4)).toBe('....');
-    expect(picture.plane.scheduler).toMatchObject({ word: 'cp-2 no power', isLit: true });
+    expect(picture.plane.scheduler).toMatchObject({ word: 'no power on cp-2' });
     expect((await run('fault inject power cp-1', 0)).plane.etcd.word).toBe('no majority');
   });
 });

@@ -1,19 +1,20 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { createClusterReader } from '../../../../src/ui/cluster/cluster-view.ts';
 import { drawCloseUp } from '../../../../src/ui/ink/big-screen/close-ups/draw-close-up.ts';
-import { drawPanorama } from '../../../../src/ui/ink/panorama/draw-panorama.ts';
+import { drawScene } from '../../../../src/ui/ink/scene/draw-scene.ts';
 import { createTheme } from '../../../../src/ui/ink/theme.ts';
-import type { Panorama } from '../../../../src/ui/pictures/panorama/panorama.ts';
-import { panoramaOf } from '../../../../src/ui/pictures/panorama/panorama-of.ts';
-import { drawPanorama as drawSvg } from '../../../../src/ui/web/drawing/draw-panorama.ts';
+import type { ByNodeScene } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
+import { stageOf } from '../../../../src/ui/pictures/scene/scene-of.ts';
+import { drawByNode } from '../../../../src/ui/web/drawing/by-node/draw-by-node.ts';
 import { cells } from '../../../../src/ui/words/line.ts';
-import { focusOn, lessonOf, openCluster } from '../scene/path-cluster.ts';
+import { lessonOf, openCluster } from './path-cluster.ts';
 
 const theme = createTheme({ hasColour: false, isPlain: true, isAscii: false });
-const linesOf = (picture: Panorama, height = 15) => drawPanorama(picture, { width: 78, height, theme });
-const textOf = (picture: Panorama, height?: number) => linesOf(picture, height).join('\n');
-const placesOf = (picture: Panorama) =>
-  drawSvg(picture, { width: 800, isBigScreen: true }).frames.map(({ key, x, y, width, height }) => [
+const textOf = (picture: ByNodeScene) =>
+  drawScene(picture, { width: 78, height: 15, theme, isLarge: true })
+    .map(({ text }) => text)
+    .join('\n');
+const placesOf = (picture: ByNodeScene) =>
+  drawByNode(picture, { width: 1_300, height: 640, isLarge: true }).frames.map(({ key, x, y, width, height }) => [
     key,
     x,
     y,
@@ -22,18 +23,12 @@ const placesOf = (picture: Panorama) =>
   ]);
 const takeOut = (program: string) => `ssh cp-1 mv /etc/kubernetes/manifests/${program}.yaml /root/`;
 
-describe('the panorama', () => {
+describe('the stage', () => {
   let scene: Awaited<ReturnType<typeof openCluster>>;
-  let whole: Panorama;
-  const panoramaFor = async (entries: string[], isSecret = false) => {
-    const { world } = scene;
-    const view = createClusterReader(
-      () => world,
-      () => ({ isSecret, isOpen: true }),
-    )();
-    return panoramaOf(world, view, await focusOn(world, lessonOf(['stage', ...entries]), isSecret), 'en');
-  };
-  const panorama = (...entries: string[]) => panoramaFor(entries);
+  let whole: ByNodeScene;
+  const stageFor = async (entries: string[], isSecret = false) =>
+    stageOf(await scene.subject(lessonOf(['stage', ...entries]), isSecret));
+  const stage = (...entries: string[]) => stageFor(entries);
 
   beforeAll(async () => {
     scene = await openCluster('small');
@@ -41,24 +36,20 @@ describe('the panorama', () => {
       'kubectl create deployment web --image=nginx:1.27 --replicas=2',
       'kubectl expose deployment web --port=80',
     );
-    whole = await panorama();
+    whole = await stage();
   });
 
   it('lights only what the step names, and keeps the rest in its place', async () => {
-    const picture = await panorama('etcd');
-    expect([picture.plane.etcd.isLit, picture.plane.scheduler.isLit, whole.plane.scheduler.isLit]).toEqual([
-      true,
-      false,
-      true,
-    ]);
+    const picture = await stage('etcd');
+    expect([picture.attention.solid, whole.attention.solid]).toEqual([['etcd', 'cp-1/etcd'], undefined]);
     expect(placesOf(picture)).toEqual(placesOf(whole));
-    expect(textOf(await panorama('addons'))).toContain('● coredns · 2 pods');
+    expect(textOf(await stage('addons'))).toContain('● coredns · 2 pods');
   });
 
   it.each(['etcd', 'kubelet', 'pod-network', 'packet', 'scheduler', 'controller'])(
     'has the close-up %s, which fits the big screen',
     async (name) => {
-      const picture = await panorama(`close-up/${name}`);
+      const picture = await stage(`close-up/${name}`);
       expect(picture.closeUp?.of.toLowerCase()).toBe(name.replace('-', ''));
       const drawn = (height: number) => drawCloseUp(picture.closeUp!, { width: 78, height }, theme);
       expect(drawn(14).join('\n')).toContain(picture.closeUp?.headline.text.slice(0, 30));
@@ -73,10 +64,10 @@ describe('the panorama', () => {
   it('shows pods that wait at a removed scheduler, unless the cause is secret', async () => {
     await scene.run(takeOut('kube-scheduler'));
     await scene.run('kubectl scale deployment web --replicas=3');
-    const picture = await panorama('close-up/scheduler');
-    expect(picture.plane.scheduler).toMatchObject({ isRemoved: true, word: 'removed' });
-    expect(textOf(await panorama())).toMatch(/╭ scheduler ╌.*1 Pending/s);
-    const secret = await panoramaFor(['close-up/scheduler'], true);
+    const picture = await stage('close-up/scheduler');
+    expect(picture.plane.scheduler).toMatchObject({ isMissing: true, word: 'removed' });
+    expect(textOf(await stage())).toMatch(/╭ scheduler ╌.*1 Pending/s);
+    const secret = await stageFor(['close-up/scheduler'], true);
     expect(JSON.stringify(secret)).not.toMatch(/removed|closeUp/i);
   });
 
@@ -85,7 +76,7 @@ describe('the panorama', () => {
       "ssh cp-1 sed -i 's/--leader-elect=/--no-such-flag=/' /etc/kubernetes/manifests/kube-controller-manager.yaml",
     );
     await scene.run('kubectl scale deployment web --replicas=5');
-    const picture = await panorama();
+    const picture = await stage();
     expect(picture.plane.controllers.health).toBe('broken');
     expect(textOf(picture)).toMatch(/2 pods missing.*─ down ─/s);
   });
@@ -96,8 +87,8 @@ describe('the panorama', () => {
       'ssh node-1 systemctl stop kubelet',
       ...['kube-controller-manager', 'kube-apiserver', 'etcd'].map(takeOut),
     );
-    const picture = await panorama();
-    expect(picture.nodes.flatMap(({ pods }) => pods.map(({ word }) => word))).toEqual([
+    const picture = await stage();
+    expect(picture.nodes.flatMap(({ pods }) => pods.listed.map(({ word }) => word))).toEqual([
       'still running',
       'still running',
     ]);
