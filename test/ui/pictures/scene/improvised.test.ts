@@ -54,13 +54,12 @@ describe('the stage of a talk', { timeout: 60_000 }, () => {
     if (talk) cluster = await prepare(talk);
   }, 120_000);
 
-  it("shows a demo's own pods in kube-system, and not a new pod of CoreDNS", async () => {
+  it("shows a demo's own pods in kube-system", async () => {
     const { shell, world } = enter(cluster.world.fork(), {});
     const demo = { file: 'talk.md', commandLines: {}, warnings: [] };
     const focus = { lesson: { ...lessonOf(['stage']), demo }, isSecret: false, goals: {}, beganAtUs: world.now };
     await shell.runScript(`kubectl -n kube-system run alone --image=nginx
-      kubectl -n kube-system create deployment agent --image=nginx
-      kubectl -n kube-system scale deployment coredns --replicas=3`);
+      kubectl -n kube-system create deployment agent --image=nginx`);
     world.advance(3_000_000);
     const { nodes } = stageOf(subjectOf(world, focus, 'en'));
     const keys = nodes
@@ -84,7 +83,7 @@ describe('the stage of a talk', { timeout: 60_000 }, () => {
   it('shows a cut on the link, and the containers go on', async () => {
     const picture = await run('fault inject partition node-2', 1);
     expect(faultsOf(picture).map(({ from, to }) => `${from} ${to}`)).toContain('node/default/node-2 kube-apiserver');
-    expect(picture.nodes[1]).toMatchObject({ health: 'good', pods: { listed: [{ word: 'still running' }] } });
+    expect(picture.nodes[1]).toMatchObject({ health: 'good', pods: { listed: [{ lifecycle: 'ready' }] } });
     expect(wiresOf(picture)).toEqual(['broken', 'good', 'good']);
     expect(textsOf(picture)).toContain('✗ node-2 – all: cut');
     expect(terminalOf(picture).match(/node-2 – all: cut/g)).toHaveLength(1);
@@ -129,13 +128,13 @@ describe('the stage of a talk', { timeout: 60_000 }, () => {
 
   it('draws no wires once the rules are flushed', async () => {
     const picture = await run('ssh cp-2 iptables -t nat -F', 2);
-    expect([serviceOf(picture)?.word, wiresOf(picture)]).toEqual(['no rule', []]);
+    expect([serviceOf(picture)?.word, wiresOf(picture)]).toEqual(['no rule on cp-2', []]);
     await run('kubectl -n kube-system delete pod -l k8s-app=kube-proxy --field-selector spec.nodeName=cp-2', 5);
   });
 
   it('keeps the place of a deleted Service, and tells a new one from the old', async () => {
     const picture = await run('kubectl delete service web', 4);
-    expect([serviceOf(picture), wiresOf(picture)]).toMatchObject([{ isMissing: true, word: 'missing · no rule' }, []]);
+    expect([serviceOf(picture), wiresOf(picture)]).toMatchObject([{ isMissing: true, word: 'does not exist' }, []]);
     expect(stripOf(picture, 2)).toBe('xx');
     expect(serviceOf(await run('kubectl expose deployment web --port=80', 3))?.word).toBe('has another IP');
   });

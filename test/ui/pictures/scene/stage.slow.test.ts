@@ -43,7 +43,7 @@ describe('the stage', () => {
     const picture = await stage('etcd');
     expect([picture.attention.solid, whole.attention.solid]).toEqual([['etcd', 'cp-1/etcd'], undefined]);
     expect(placesOf(picture)).toEqual(placesOf(whole));
-    expect(textOf(await stage('addons'))).toContain('● coredns · 2 pods');
+    expect(textOf(await stage('addons'))).toContain('● Deployment coredns · 2/2');
   });
 
   it.each(['etcd', 'kubelet', 'pod-network', 'packet', 'scheduler', 'controller'])(
@@ -78,7 +78,7 @@ describe('the stage', () => {
     await scene.run('kubectl scale deployment web --replicas=5');
     const picture = await stage();
     expect(picture.plane.controllers.health).toBe('broken');
-    expect(textOf(picture)).toMatch(/2 pods missing.*─ down ─/s);
+    expect(textOf(picture)).toMatch(/2 pods missing.*─ not running ─/s);
   });
 
   it('draws the pods that still run without DNS, kubelet and control plane', async () => {

@@ -55,11 +55,12 @@ export function etcdOf(machines: Machines): Component {
   if (unit && members.length === 0)
     return { ...componentThing('etcd', 'etcd', emptyPlace(words.notStarted)), copies: [] };
   const etcd = componentOf(machines, 'etcd', 'etcd', unit || members.length > 1 ? members : undefined);
-  if (!isRunning) return etcd;
   const { copies } = etcd;
   const alive = copies.filter(({ health }) => health === 'good' || health === 'working').length;
-  if (!hasLeader) return { ...etcd, ...broken(2 * alive <= copies.length ? words.noMajority : words.noLeader) };
-  if (2 * alive <= copies.length && copies.length > 1) return { ...etcd, ...broken(words.noMajority) };
+  const isOneFault = copies.every(({ word }) => word === etcd.word);
+  if (!isRunning && isOneFault) return etcd;
+  if (copies.length > 1 && 2 * alive <= copies.length) return { ...etcd, ...broken(words.noMajority) };
+  if (!hasLeader) return { ...etcd, ...broken(words.noLeader) };
   if (alarm !== undefined) return { ...etcd, ...broken(`alarm ${alarm}`) };
   const votes = copies.filter(({ health }) => health === 'good').length;
   return copies.length > 1 ? { ...etcd, ...good(words.votesOf(votes, copies.length)) } : etcd;

@@ -18,8 +18,8 @@ import { objectsPiece, wayPiece, wideStripPiece } from './way.ts';
 const widest = 860;
 /** From this spare width on, the objects stand beside the cluster. */
 const sideWidth = 250;
-const stageZooms = [3, 2.6, 2.3, 2, 1.8, 1.65, 1.5, 1.4, 1.3, 1.2, 1.1, 1];
-const narrowestStage = 600;
+/** The usual size of the stage before it is enlarged. */
+const stage = { width: 620, height: 410 };
 
 export function drawByNode(scene: ByNodeScene, room: DrawingRoom): Drawing {
   const { isLarge = false, traffic } = room;
@@ -48,13 +48,13 @@ export function drawStrip(scene: ByNodeScene, width: number): Drawing | undefine
   return drawingOf(wideStripPiece({ scene, controls: [], level, isTight: false }, visitor, width));
 }
 
-/** The last row of a room needs large print more than details. */
+/** The print depends on the room, so that nothing jumps from beat to beat. It shrinks only for a scene that would lose its pods' names. */
 function stageChoices(scene: ByNodeScene, { height, width }: DrawingRoom): Choice[] {
   const levels = levelsOf(scene).filter(({ isSpare }) => !isSpare);
-  const zooms = stageZooms.filter((zoom) => zoom === 1 || (height !== undefined && width / zoom >= narrowestStage));
-  const sizes = zooms.flatMap((zoom) => [false, true].map((isTight) => ({ zoom, isTight })));
-  const roomy = sizes.filter(({ isTight, zoom }) => !isTight || zoom === 1);
-  return levels.flatMap((level, index) => (index === 0 ? roomy : sizes).map((size) => ({ ...size, level })));
+  const largest = height === undefined ? 1 : Math.max(1, Math.min(width / stage.width, height / stage.height));
+  const zooms = [1, 0.9, 0.8].map((share) => Math.max(1, share * largest));
+  const sizes = [...zooms.map((zoom) => ({ zoom, isTight: false })), ...zooms.map((zoom) => ({ zoom, isTight: true }))];
+  return levels.flatMap((level) => sizes.map((size) => ({ ...size, level })));
 }
 
 /** Only the smaller pods come with the shorter forms, so a large room shows everything. */
@@ -71,7 +71,7 @@ function firstThatFits(context: Context, scene: ByNodeScene, room: Size, isLarge
 function withObjects(context: NodeContext, scene: ByNodeScene, width: number): Piece {
   const gap = context.isTight ? 8 : 14;
   const own = Math.min(widest, width - sideWidth - 2 * gap);
-  if (scene.objects.length > 0 && own >= narrowestStage)
+  if (scene.objects.length > 0 && own >= stage.width)
     return row(
       [objectsPiece(context, scene, Math.min(2 * sideWidth, width - own - 2 * gap)), clusterPiece(context, scene, own)],
       2 * gap,

@@ -32,6 +32,8 @@ import { isPointedAt, type NodeContext } from './form.ts';
 import { partPiece } from './nodes.ts';
 import { byNodeWords } from './words.ts';
 
+const stageStationHeight = 88;
+
 /** The closed box has the key of the API server, with which everybody talks. */
 export function planePiece(context: NodeContext, scene: ByNodeScene, width: number): Piece {
   return isOneBox(context, scene) ? closedPiece(context, scene.plane, width) : openPiece(context, scene.plane, width);
@@ -73,10 +75,12 @@ function openPiece(context: NodeContext, plane: ControlPlane, width: number): Pi
     counts: [{ lifecycle: 'wanted', health: 'warning', count: missingCount }],
     total: missingCount,
   };
+  // On the stage, a card keeps the room for the pods that may wait for it.
+  const least = context.isLarge && !context.isTight && context.controls.length === 0 ? stageStationHeight : 0;
   const stations = [[scheduler, waiting], [controllers, lacking], [apiServer], [etcd]] as const;
   const sized = (height: number) =>
     stations.map(([component, pods]) => stationPiece(context, component, pods, { width: share, height }));
-  const cards = sized(columns === 4 ? Math.max(...sized(0).map(({ height }) => height)) : 0);
+  const cards = sized(columns === 4 ? Math.max(least, ...sized(0).map(({ height }) => height)) : 0);
   const rows = columns === 4 ? [cards] : [cards.slice(2), cards.slice(0, 2)];
   const hosts = machines.filter((machine) => isTrouble(machine) || controlsPiece(context, machine).width > 0);
   const ends = apart(
@@ -126,11 +130,9 @@ function stationPiece(
         )
       : nothing;
   const state = context.form === 'whole' || isTrouble(component) ? statePiece(component, inner) : nothing;
-  const face = stack([head, copies, state, backlogPiece(context, component, pods, inner)], 3);
-  return enclosed(
-    within(padded(face, margin, context.isTight ? 5 : 8), size, 0.5, 0),
-    outlineOf(context, component, 'card'),
-  );
+  const backlog = backlogPiece(context, component, pods, inner);
+  const face = stack([head, backlog.height > 0 ? nothing : copies, state, backlog], 2);
+  return enclosed(within(padded(face, margin, context.isTight ? 5 : 8), size), outlineOf(context, component, 'card'));
 }
 
 function backlogPiece(context: NodeContext, { key }: Component, pods: Pods | undefined, width: number): Piece {
@@ -140,15 +142,10 @@ function backlogPiece(context: NodeContext, { key }: Component, pods: Pods | und
   const words = isMissing ? byNodeWords[context.scene.language].missing(pods.total) : `${pods.total} ${first.word}`;
   const small: NodeContext = {
     ...context,
-    level: { ...context.level, pods: isMissing || pods.total > 8 ? 'counts' : 'signs' },
+    level: { ...context.level, pods: pods.total > 4 ? 'counts' : 'signs' },
   };
-  return stack(
-    [
-      podsPiece(small, key, pods, width),
-      loose(`backlog ${key}`, text(words, 'title', { tone: 'warning', most: width })),
-    ],
-    2,
-  );
+  const caption = loose(`backlog ${key}`, text(words, 'title', { tone: 'warning', most: width }));
+  return flow([isMissing ? nothing : podsPiece(small, key, pods, width), caption], width, [5, 2]);
 }
 
 /** The leader has a diamond. */

@@ -11,6 +11,8 @@ import type { NodeContext } from './form.ts';
 import { partPiece } from './nodes.ts';
 import { byNodeWords } from './words.ts';
 
+/** On the stage, the nodes keep their place whatever stands above them. */
+const stageWayHeight = 54;
 const mostObjects = { whole: 8, short: 4, least: 1 };
 
 /** In large print and in a short form, the first visitor has a strip across the whole width, and only a small card. */
@@ -35,7 +37,8 @@ export function wayPiece(context: NodeContext, scene: ByNodeScene, width: number
   const whole = row([main, ...beside], gap);
   // The wires of the first Service must not pass behind the other cards.
   const way = whole.width <= width ? whole : stack([flow(beside, width, [8, 6]), main], 8);
-  return stack([hasStrip ? wideStripPiece(context, first, width) : nothing, way], isTight ? 6 : 12);
+  const height = isLarge && !isTight ? stageWayHeight : 0;
+  return stack([hasStrip ? wideStripPiece(context, first, width) : nothing, within(way, { height })], isTight ? 6 : 12);
 }
 
 export function objectsPiece(context: NodeContext, { language, objects }: ByNodeScene, width: number): Piece {
