@@ -105,7 +105,7 @@ function captionOf({ language, notes, replayed, visits }: Caption): Block {
 export function stageBlocks(model: PageModel, stage: ByNodeScene): Block[] {
   const { beat, closeUp } = stage;
   const text = beat && `${beat.index + 1}/${beat.count} · ${beat.sentence}`;
-  const notes = text ? [{ moment: 'beat', health: 'unrevealed', at: undefined, text } as const] : stage.notes;
+  const notes = text ? [{ moment: 'beat', health: 'unrevealed', at: undefined, text } as const] : [];
   const scene = { ...stage, notes, closeUp: undefined };
   const room = { isLarge: true, traffic: model.cluster.traffic() };
   return [

@@ -61,7 +61,7 @@ export function TalkView({ frame, talk }: { readonly frame: Frame; readonly talk
 /** A close-up stands beside the drawing of the cluster. Without that drawing, it is the figure. */
 function Figure({ blocks }: { readonly blocks: readonly Block[] }) {
   const closeUps = blocks.filter(({ kind }) => kind === 'closeUp');
-  const hasDrawing = blocks.some(({ kind }) => kind === 'drawing');
+  const hasDrawing = blocks.some(({ kind }) => kind === 'scene');
   const scaled = closeUps.length > 0 && (
     <Scaled className="scaled">
       <Blocks blocks={closeUps} />

@@ -108,7 +108,7 @@ describe('the stage of a talk', { timeout: 60_000 }, () => {
       20,
     );
     expect(stripOf(look('slow'), 10)).toBe('##########');
-    expect(look().nodes.at(-1)).toMatchObject({ name: 'cp-1', pods: { listed: [{ name: 'slow' }] } });
+    expect(look().visitors.map(({ name }) => name)).toEqual(['visitor', 'slow']);
     await run('ssh cp-1 iptables -I FORWARD -p tcp --dport 80 -j DROP', 7);
     expect(stripOf(look('slow'), 10)).toMatch(/^#+x+$/);
     await run('true', 12);

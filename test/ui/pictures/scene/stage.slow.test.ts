@@ -14,13 +14,9 @@ const textOf = (picture: ByNodeScene) =>
     .map(({ text }) => text)
     .join('\n');
 const placesOf = (picture: ByNodeScene) =>
-  drawByNode(picture, { width: 1_300, height: 640, isLarge: true }).frames.map(({ key, x, y, width, height }) => [
-    key,
-    x,
-    y,
-    width,
-    height,
-  ]);
+  drawByNode({ ...picture, notes: [] }, { width: 1_300, height: 640, isLarge: true }).frames.map(
+    ({ key, x, y, width, height }) => [key, x, y, width, height],
+  );
 const takeOut = (program: string) => `ssh cp-1 mv /etc/kubernetes/manifests/${program}.yaml /root/`;
 
 describe('the stage', () => {

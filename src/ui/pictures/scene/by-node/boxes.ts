@@ -66,7 +66,8 @@ function machinesIn(machines: Machines, pods: readonly Pod[]): Machine[] {
 function needsBox({ entries, isBeingBuilt, isSecret }: Machines, { isNamed, pods, thing, view }: Machine): boolean {
   const isLost = !isBeingBuilt && entries.includes('nodes') && !entries.includes('stage') && thing.health === 'broken';
   const hasStopped = !isSecret && view.parts.some((part) => /^(kubelet|containerd)$/.test(part.name) && isFault(part));
-  return isNamed || pods.length > 0 || isLost || hasStopped || view.state.endsWith('SchedulingDisabled');
+  const hasPods = pods.some(({ lifecycle }) => lifecycle !== 'gone') || (pods.length > 0 && thing.isMissing === true);
+  return isNamed || hasPods || isLost || hasStopped || view.state.endsWith('SchedulingDisabled');
 }
 
 function urgencyOf(machines: Machines, { isNamed, pods, thing, view }: Machine): number {

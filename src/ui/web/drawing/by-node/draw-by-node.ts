@@ -2,13 +2,13 @@
 
 import type { ByNodeScene } from '../../../pictures/scene/cluster-scene.ts';
 import { levelsOf } from '../../../pictures/scene/levels.ts';
-import { type Drawing, type Shape, type Size, stateWords } from '../../frame/drawing.ts';
+import { type Drawing, type Shape, type Size, stateWords, type Wire } from '../../frame/drawing.ts';
 import type { DrawingRoom } from '../room.ts';
 import type { Context } from '../shapes/context.ts';
 import { type Choice, drawingOf, fitScene, type Layout } from '../shapes/fit.ts';
 import { flow, loose, type Piece, row, space, stack, text } from '../shapes/piece.ts';
 import { shapeAt, wiringOf } from '../shapes/wires.ts';
-import { forms, type NodeContext } from './form.ts';
+import { fontsOf, forms, type NodeContext } from './form.ts';
 import { planeWiringOf } from './messages.ts';
 import { nodesPiece } from './nodes.ts';
 import { isOneBox, planePiece } from './plane.ts';
@@ -19,7 +19,7 @@ const widest = 860;
 /** From this spare width on, the objects stand beside the cluster. */
 const sideWidth = 250;
 /** The usual size of the stage before it is enlarged. */
-const stage = { width: 620, height: 410 };
+const stage = { width: 620, height: 400 };
 
 export function drawByNode(scene: ByNodeScene, room: DrawingRoom): Drawing {
   const { isLarge = false, traffic } = room;
@@ -36,7 +36,7 @@ export function drawByNode(scene: ByNodeScene, room: DrawingRoom): Drawing {
   return {
     ...drawingOf({ ...piece, shapes }),
     zoom,
-    wires: [...plane.wires, ...requests.wires],
+    wires: [...plane.wires, ...requests.wires.map((wire) => quietOnStage(scene, wire))],
     flights: [...requests.flights, ...plane.flights],
   };
 }
@@ -62,7 +62,9 @@ function firstThatFits(context: Context, scene: ByNodeScene, room: Size, isLarge
   const isShortened = context.isTight && !context.level.isSpare;
   const pieces = forms
     .slice(0, isShortened ? forms.length : 1)
-    .map((form) => withObjects({ ...context, form, isLarge }, scene, room.width));
+    .map((form) =>
+      withObjects({ ...context, form, isLarge, fonts: fontsOf(context, isLarge, room.width) }, scene, room.width),
+    );
   return (
     pieces.find(({ height, width }) => width <= room.width && height <= room.height) ?? pieces.at(-1) ?? space(0, 0)
   );
@@ -99,6 +101,12 @@ function clusterPiece(context: NodeContext, scene: ByNodeScene, width: number): 
     ],
     0,
   );
+}
+
+/** On the stage, the wires of a Service that is no subject are grey. */
+function quietOnStage({ attention: { solid }, entrances }: ByNodeScene, wire: Wire): Wire {
+  const isBackdrop = solid !== undefined && !entrances.flat().some(({ key }) => solid.includes(key));
+  return isBackdrop && wire.health === 'good' ? { ...wire, health: 'unrevealed', looks: '' } : wire;
 }
 
 /** The scheduler places a pod faster than a frame is drawn, so a new one is seen leaving it. */

@@ -1,4 +1,5 @@
 /** How much of its room the drawing by node gives to what stands around the pods. */
+import type { Font } from '../../frame/drawing.ts';
 import type { Context } from '../shapes/context.ts';
 
 /**
@@ -11,6 +12,15 @@ export interface NodeContext extends Context {
   readonly form: (typeof forms)[number];
   /** The drawing is for a room, or for the first page. */
   readonly isLarge: boolean;
+  /** For the names and the states of machines and components. */
+  readonly fonts: { readonly name: Font; readonly state: Font };
+}
+
+const widthOfLargeFonts = 760;
+
+export function fontsOf({ isTight }: Context, isLarge: boolean, width: number): NodeContext['fonts'] {
+  if (isTight) return { name: 'title', state: 'text' };
+  return isLarge && width >= widthOfLargeFonts ? { name: 'large', state: 'medium' } : { name: 'medium', state: 'text' };
 }
 
 /** Whether the scene points at a thing, which then stays in every form. */

@@ -19,7 +19,11 @@ export function nodesPiece(context: NodeContext, { isClosed, nodes }: ByNodeScen
   const gap = context.isTight ? 5 : 14;
   const columns = nodes.length > mostInRow ? Math.ceil(nodes.length / 2) : nodes.length;
   const share = Math.floor((width - gap * (columns - 1)) / Math.max(1, columns));
-  const sized = (height: number) => nodes.map((node) => nodePiece(context, node, { width: share, height, isClosed }));
+  // The stage has no room to repeat the name of its only workload.
+  const groups = new Set(nodes.flatMap(({ pods }) => pods.listed.map(({ group }) => group)));
+  const showsGroup = context.level.pods === 'names' && (groups.size > 1 || !context.isLarge);
+  const sized = (height: number) =>
+    nodes.map((node) => nodePiece(context, node, { width: share, height, isClosed, showsGroup }));
   const pieces = sized(Math.max(0, ...sized(0).map(({ height }) => height)));
   const rows = [pieces.slice(0, columns), pieces.slice(columns)];
   return stack(
@@ -32,14 +36,14 @@ interface NodeRoom {
   readonly width: number;
   readonly height: number;
   readonly isClosed: boolean;
+  readonly showsGroup: boolean;
 }
 
-function nodePiece(context: NodeContext, node: NodeBox, { height, isClosed, width }: NodeRoom): Piece {
+function nodePiece(context: NodeContext, node: NodeBox, { height, isClosed, showsGroup, width }: NodeRoom): Piece {
   const inner = width - 2 * marginOf(context);
-  const showsGroup = context.level.pods === 'names';
   const pods = within(podsPiece(context, node.key, node.pods, inner, { showsGroup }), roomForPods(context), 0.5, 0);
   const state = isTrouble(node) || node.isMissing ? statePiece(node, inner) : nothing;
-  const name = text(node.name, context.isTight ? 'title' : 'medium', { looks: 'name', most: inner });
+  const name = text(node.name, context.fonts.name, { looks: 'name', most: inner });
   const controls = controlsPiece(context, node);
   const isStateBeside = row([name, state, controls], 12).width <= inner;
   const upper = stack([isStateBeside ? nothing : state, detailsPiece(context, node, inner), pods], 4);
@@ -74,9 +78,9 @@ export function partPiece(context: NodeContext, part: Thing, width: number): Pie
       : `${glyphs[health]} `;
   const said = isMissing ? byNodeWords[context.scene.language].without(name) : sign + name;
   const tone = isFault(part) ? health : undefined;
-  const title = text(said, 'text', { looks: 'name', tone });
+  const title = text(said, context.fonts.state, { looks: 'name', tone });
   const label =
     isFault(part) && !isMissing ? flow([title, text(word, 'text', { tone })], width || 200, [5, -2]) : title;
-  const face = padded(row([label, controlsPiece(context, part)], 5), context.isTight ? 3 : 6, 4);
+  const face = padded(row([label, controlsPiece(context, part)], 5), context.isTight ? 3 : 5, 3);
   return enclosed(within(face, { width }), outlineOf(context, part, 'card', 'program'));
 }

@@ -10,9 +10,9 @@ import {
 } from '../../../pictures/facts/thing.ts';
 import type { ByNodeScene } from '../../../pictures/scene/cluster-scene.ts';
 import { glyphs } from '../../../words/health.ts';
+import { stateWords } from '../../frame/drawing.ts';
 import { outlineOf } from '../shapes/context.ts';
 import { controlsPiece } from '../shapes/controls.ts';
-import { statePiece } from '../shapes/details.ts';
 import {
   apart,
   enclosed,
@@ -21,6 +21,7 @@ import {
   nothing,
   type Piece,
   padded,
+  paragraph,
   row,
   space,
   stack,
@@ -32,7 +33,7 @@ import { isPointedAt, type NodeContext } from './form.ts';
 import { partPiece } from './nodes.ts';
 import { byNodeWords } from './words.ts';
 
-const stageStationHeight = 88;
+const stageStationHeight = 84;
 
 /** The closed box has the key of the API server, with which everybody talks. */
 export function planePiece(context: NodeContext, scene: ByNodeScene, width: number): Piece {
@@ -51,7 +52,7 @@ export function isOneBox(context: NodeContext, { isClosed, plane }: ByNodeScene)
 function closedPiece(context: NodeContext, plane: ControlPlane, width: number): Piece {
   const { apiServer, machines, missingCount, waiting, you } = plane;
   const words = byNodeWords[context.scene.language];
-  const title = text(words.controlPlane, context.isTight ? 'title' : 'medium', { looks: 'name' });
+  const title = text(words.controlPlane, context.fonts.name, { looks: 'name' });
   const hosts = machines.map((machine) => partPiece(context, machine, 0));
   const lacking = missingCount > 0 ? text(words.missing(missingCount), 'text', { tone: 'working' }) : nothing;
   const face = padded(stack([row([title, ...hosts], 8), lacking], 2), 14, context.isTight ? 5 : 9);
@@ -114,12 +115,9 @@ function stationPiece(
   const isSmall = size.width < 100;
   const margin = isSmall ? 2 : context.isTight ? 6 : 10;
   const inner = size.width - 2 * margin;
-  const font = isSmall ? 'text' : context.isTight ? 'title' : 'medium';
+  const font = isSmall ? 'text' : context.fonts.name;
   const title = text(component.name, font, { looks: isSmall ? 'name strong' : 'name' });
-  const controls = controlsPiece(
-    context,
-    component.copies.length === 1 ? (component.copies[0] ?? component) : component,
-  );
+  const controls = controlsPiece(context, component);
   const head = controls.width === 0 ? title : isSmall ? stack([title, controls], 2) : apart(title, controls, inner, 4);
   const copies =
     component.copies.length > 1
@@ -129,10 +127,18 @@ function stationPiece(
           [6, 4],
         )
       : nothing;
-  const state = context.form === 'whole' || isTrouble(component) ? statePiece(component, inner) : nothing;
+  const state = context.form === 'whole' || isTrouble(component) ? wordPiece(context, component, inner) : nothing;
   const backlog = backlogPiece(context, component, pods, inner);
   const face = stack([head, backlog.height > 0 ? nothing : copies, state, backlog], 2);
-  return enclosed(within(padded(face, margin, context.isTight ? 5 : 8), size), outlineOf(context, component, 'card'));
+  return enclosed(
+    within(padded(face, margin, context.isTight || context.isLarge ? 5 : 8), size),
+    outlineOf(context, component, 'card'),
+  );
+}
+
+function wordPiece({ fonts }: NodeContext, component: Component, most: number): Piece {
+  const tone = isTrouble(component) ? component.health : undefined;
+  return paragraph(tone ? stateWords(component) : component.word, fonts.state, { most, tone }, 0.5);
 }
 
 function backlogPiece(context: NodeContext, { key }: Component, pods: Pods | undefined, width: number): Piece {
@@ -152,7 +158,7 @@ function backlogPiece(context: NodeContext, { key }: Component, pods: Pods | und
 function copyPiece(context: NodeContext, copy: Copy): Piece {
   const { health, isLeader, isMissing } = copy;
   const sign = isMissing || health === 'unrevealed' ? '' : health !== 'good' ? glyphs[health] : isLeader ? '◆' : '';
-  const size = context.isTight ? 20 : 28;
+  const size = context.isTight ? 20 : 26;
   const face = within(text(sign, 'title', { looks: 'face' }), { width: size, height: size });
   return enclosed(face, outlineOf(context, copy, 'capsule', 'copy', `${copy.key.split('/')[1]} ${copy.name}`));
 }

@@ -7,13 +7,13 @@ import { type Context, hueOf } from '../shapes/context.ts';
 import { apart, flow, loose, nothing, onChip, type Piece, row, stack, text, within } from '../shapes/piece.ts';
 import { visitorPiece } from '../shapes/visitor.ts';
 import { drawingWords } from '../shapes/words.ts';
-import type { NodeContext } from './form.ts';
+import { isPointedAt, type NodeContext } from './form.ts';
 import { partPiece } from './nodes.ts';
 import { byNodeWords } from './words.ts';
 
 /** On the stage, the nodes keep their place whatever stands above them. */
-const stageWayHeight = 54;
-const mostObjects = { whole: 8, short: 4, least: 1 };
+const stageWayHeight = 50;
+const mostObjects = { whole: 8, short: 4 };
 
 /** In large print and in a short form, the first visitor has a strip across the whole width, and only a small card. */
 export function wayPiece(context: NodeContext, scene: ByNodeScene, width: number): Piece {
@@ -42,23 +42,33 @@ export function wayPiece(context: NodeContext, scene: ByNodeScene, width: number
 }
 
 export function objectsPiece(context: NodeContext, { language, objects }: ByNodeScene, width: number): Piece {
-  const shown = objects.slice(0, mostObjects[context.form]);
+  const shown =
+    context.form === 'least'
+      ? objects.filter(({ key }) => isPointedAt(context, key)).slice(0, 1)
+      : objects.slice(0, mostObjects[context.form]);
   const left = objects.length - shown.length;
-  const more = left > 0 ? loose('more objects', text(drawingWords[language].more(left), 'text')) : nothing;
+  const more =
+    left > 0 && shown.length > 0 ? loose('more objects', text(drawingWords[language].more(left), 'text')) : nothing;
   return flow([...shown.map((thing) => cardPiece(context, thing)), more], width, [8, 6]);
 }
 
 /** Its strip has the results, so it only says why it is silent. */
 function callerPiece(context: NodeContext, visitor: Visitor): Piece {
   const isSilent = visitor.visits.at(-1)?.outcome === 'silent' || visitor.isMissing;
-  return cardPiece(context, isSilent ? visitor : { ...visitor, kind: '', health: 'unrevealed', word: '', details: [] });
+  return cardPiece(
+    context,
+    isSilent
+      ? visitor
+      : { ...visitor, kind: '', health: 'unrevealed', word: '', details: context.isTight ? [] : visitor.details },
+  );
 }
 
 /** A strip that the last row of a room can read. */
 export function wideStripPiece(context: Context, { name, visits }: Visitor, width: number): Piece {
   const { language } = context.scene;
   const words = drawingWords[language];
-  const [size, font] = width < 480 ? ([12, 'text'] as const) : ([19, 'medium'] as const);
+  const [size, font] =
+    width < 480 ? ([12, 'text'] as const) : width < 700 ? ([18, 'medium'] as const) : ([22, 'large'] as const);
   const title = width < 480 ? nothing : text(name, font, { most: width / 5 });
   const tallyOf = (answered: number, lost: number, isSilent = false) =>
     row(
@@ -81,7 +91,7 @@ export function wideStripPiece(context: Context, { name, visits }: Visitor, widt
       slow: '▲',
       silent: '',
     };
-    const sign = text(signs[outcome], size < 19 ? 'code' : 'title', { looks: 'on-visit' });
+    const sign = text(signs[outcome], size < 18 ? 'code' : 'title', { looks: 'on-visit' });
     return onChip(within(sign, { width: size, height: size }), 'visit', `${outcome} ${hue}`);
   });
   const lost = shown.filter(({ outcome }) => outcome === 'failed').length;

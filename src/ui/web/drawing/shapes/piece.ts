@@ -138,7 +138,7 @@ export function flow(
 
 /** One piece at each end of a row that is at least `width` wide. */
 export function apart(left: Piece, right: Piece, width: number, gap = 12): Piece {
-  return row([flushLeft(left), right], Math.max(gap, width - left.width - right.width));
+  return within(row([flushLeft(left), right], Math.max(gap, width - left.width - right.width)), { width }, 0);
 }
 
 export function padded(piece: Piece, across: number, top: number, bottom = top): Piece {
