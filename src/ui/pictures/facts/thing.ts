@@ -122,6 +122,8 @@ export interface Pod extends Thing {
   /** The name of its workload if `name` leaves that out; otherwise empty. */
   readonly group: string;
   readonly lifecycle: Lifecycle;
+  /** It runs, but the API does not hear of it. Its word says so, also while it is well. */
+  readonly isUnreported?: boolean | undefined;
   /** Empty if it has none. */
   readonly node: string;
   readonly revision?: Revision | undefined;

@@ -42,7 +42,9 @@ export function podName(pod: Pod, { scene }: Brush, form: PodForm = {}, isFramed
 
 /** The state of a pod in words. It is empty for a Ready pod, whose sign says it. */
 export function podWord(pod: Pod): Phrase {
-  return pod.lifecycle === 'ready' && !isTrouble(pod) ? [] : [span(pod.word, stateStyles[pod.health])];
+  return pod.lifecycle === 'ready' && !isTrouble(pod) && !pod.isUnreported
+    ? []
+    : [span(pod.word, stateStyles[pod.health])];
 }
 
 /** The rows below a pod's name. The word of its state takes the row of its node or address, so that the pod keeps its height. */

@@ -72,7 +72,7 @@ export function unlistedPodsOf(subject: Subject): Pod[] {
     if (known.has(placed) || isOfSystem(namespace)) return [];
     // A static pod needs no API server.
     const state = name.endsWith(`-${node}`)
-      ? good(podWords[language].staticPod)
+      ? { ...good(podWords[language].staticPod), isUnreported: true }
       : warning(podWords[language].stillRuns);
     // The API may have a new pod of this name on another node.
     const target = `pod/${namespace}/${name}`;

@@ -10,7 +10,7 @@ import { broken, emptyPlace, good, type Pod, warning, working } from '../thing.t
 import { isDeleted, isRecent, secondsSince } from './ages.ts';
 import { podWords } from './words.ts';
 
-type PodState = Pick<Pod, 'health' | 'isMissing' | 'lifecycle' | 'word'>;
+type PodState = Pick<Pod, 'health' | 'isMissing' | 'isUnreported' | 'lifecycle' | 'word'>;
 
 export function stateOfPod(subject: Subject, pod: ApiPod): PodState {
   const { focus, language, world } = subject;
@@ -29,7 +29,9 @@ export function stateOfPod(subject: Subject, pod: ApiPod): PodState {
   if (isSilent && runs() && reported.lifecycle !== 'failing')
     return reported.lifecycle === 'leaving'
       ? { lifecycle: 'leaving', ...warning(words.stillRuns) }
-      : { ...reported, word: reported.lifecycle === 'ready' || isAbandoned(pod) ? words.stillRuns : reported.word };
+      : reported.lifecycle === 'ready' || isAbandoned(pod)
+        ? { ...reported, word: words.stillRuns, isUnreported: true }
+        : reported;
   // The kubelet reports a restart up to a second after it.
   if (reported.lifecycle === 'done' && runs()) return { lifecycle: 'unready', ...working(words.notReady) };
   const isSaidToRun = reported.lifecycle === 'ready' || reported.lifecycle === 'unready';

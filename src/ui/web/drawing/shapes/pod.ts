@@ -95,9 +95,14 @@ function signOf({ health, lifecycle }: Pick<Pod, 'health' | 'lifecycle'>): strin
 }
 
 function wordPiece(context: Context, pod: Pod, most: number, alignment: 0 | 0.5): Piece {
-  const isWell = pod.lifecycle === 'ready' && !isFault(pod);
+  const isWell = pod.lifecycle === 'ready' && !isFault(pod) && !pod.isUnreported;
   if (isWell || (context.isTight && !isFault(pod))) return nothing;
-  return paragraph(pod.word, 'text', { most, tone: isFault(pod) ? pod.health : undefined }, alignment);
+  return paragraph(
+    pod.word,
+    'text',
+    { most, tone: isFault(pod) || pod.isUnreported ? pod.health : undefined },
+    alignment,
+  );
 }
 
 /** The pods of a box in rows of at most `most` in width, or in a list. Those that are not listed are counted. */
