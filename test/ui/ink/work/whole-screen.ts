@@ -1,6 +1,7 @@
 /** Checks that what to do now stands whole above the prompt, at every size and in both languages. */
 import { expect } from 'vitest';
 import type { TerminalModel } from '../../../../src/ui/ink/terminal-model.ts';
+import { openPage, pageSizeOf } from '../../../../src/ui/ink/work/step-text.ts';
 import { openGoals } from '../../../../src/ui/ink/work/task.ts';
 import { commandOnOffer, isLastPage } from '../../../../src/ui/tutor/modes/lesson/step.ts';
 import { splitQuestion } from '../../../../src/ui/tutor/modes/lesson/view/sentences.ts';
@@ -20,12 +21,12 @@ const sizes = [
 /** Without spaces, so that it does not matter where a line was broken. */
 const letters = (text: string) => withoutColours(text).replace(/\s/g, '');
 const lettersOf = (rows: readonly string[]) => letters(rows.join(''));
-/** A command stands after `$`, a tick, an arrow or nothing. */
-const withoutSigns = (text: string) => text.replace(/[$✓▸┃]/g, '');
+/** A command stands after `$`, a tick, an arrow or nothing, and each row of a comment after `#`. */
+const withoutSigns = (text: string) => text.replace(/[$✓▸┃#]/g, '');
 /** A goal that must keep to one row is cut, but not before this many letters. */
 const leastOfGoal = 40;
-const rendered = (markdown: string, { theme }: TerminalModel) =>
-  letters(composeMarkdown(markdown, 10_000, theme).join(''));
+const rendered = (markdown: string, { theme }: TerminalModel, width = 10_000) =>
+  letters(composeMarkdown(markdown, width, theme).join(''));
 
 /** @returns what must be pinned, from the lesson's data */
 function mustBePinned(model: TerminalModel, isBrief: boolean): string[] {
@@ -74,7 +75,9 @@ function expectWholeText({ tutor, app }: OpenTutor): void {
     tutor.send({ type: 'zoom.changed', isZoomed: false });
     return lettersOf(partsOf(app.model()).text);
   });
-  const whole = rendered(lesson.question ? splitQuestion(lesson.text)[0] : lesson.text, app.model());
+  // A comment that does not fit stands above its code.
+  const { width: textWidth } = pageSizeOf(app.model(), !openPage(app.model()).isAlone);
+  const whole = rendered(lesson.question ? splitQuestion(lesson.text)[0] : lesson.text, app.model(), textWidth);
   const where = `step ${lesson.stepIndex + 1} at ${width}×${height}`;
   const [before, last] = [withoutSigns(pages.slice(0, -1).join('')), withoutSigns(pages.at(-1) ?? '')];
   const task = withoutSigns(rendered(lesson.taskText ?? '', app.model()));

@@ -170,7 +170,7 @@ test('the met goal and the reply to a wrong bet come only when the replay has sh
   expect(app.screen()).not.toMatch(outcome);
   expect(app.tutor.state.lesson?.goals).toMatchObject([{ state: 'open' }]);
   press('enter');
-  expect(app.screen()).toMatch(/┏ leader ┓.*give no rank.*Goal met/s);
+  expect(app.screen()).toMatch(/┏ leader ━*┓.*give no rank.*Goal met/s);
 });
 
 test('a film at rest gives way when the mechanism has news', () => {
