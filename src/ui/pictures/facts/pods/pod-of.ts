@@ -77,7 +77,7 @@ export function unlistedPodsOf(subject: Subject): Pod[] {
     // The API may have a new pod of this name on another node.
     const target = `pod/${namespace}/${name}`;
     const key = storedObject(world.kernel.state, target)?.isDeleted === false ? `${target}@${node}` : target;
-    return [{ ...namesOf(name), ...state, key, node, lifecycle: 'ready' }];
+    return [{ ...namesOf(name), ...state, key, node, lifecycle: 'ready', isUnreported: true }];
   });
   return [...deleted.map((pod) => podOf(subject, pod)), ...strays];
 }

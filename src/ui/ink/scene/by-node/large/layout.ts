@@ -203,7 +203,7 @@ function drawObjects({ scene, sheet }: Sketch, area: Area): void {
   const column = columnsIn(area, objects.length, Math.floor(area.width / 2));
   for (const [index, object] of objects.entries()) {
     const { kind, name, word } = object;
-    const titles = [`${kind} ${name}`.trim(), name].map((title) => `${signOfThing(object)} ${title}`);
+    const titles = [...(objects.length > 2 ? [] : [`${kind} ${name}`.trim()]), name].map((title) => `${signOfThing(object)} ${title}`);
     const worded = word === '' ? [] : titles.map((title) => `${title} · ${word}`);
     drawBlock(sheet, lookOf(object, scene), { ...area, ...column(index) }, ...worded, ...titles);
   }

@@ -82,9 +82,9 @@ function drawPods(sketch: Sketch, node: NodeBox, whole: Area, needsGap: boolean)
   return doors;
 }
 
-/** A pod that is well has a caption only if there is a remark about it, such as that it outlives its kubelet. */
-function captionOf({ details, health, word }: Pod): State {
-  return { health, word: health === 'good' ? (details.find(({ kind }) => kind === 'remark')?.word ?? '') : word };
+/** A pod that is well has a caption only if it outlives its kubelet or the API server. */
+function captionOf({ health, isUnreported, word }: Pod): State {
+  return { health, word: health === 'good' && !isUnreported ? '' : word };
 }
 
 function drawCount({ sheet, words }: Sketch, { pods }: NodeBox, row: RowSpace): void {
@@ -122,6 +122,13 @@ export function drawPod({ scene, sheet }: Sketch, pod: Pod, area: Area, caption 
   const own = lookOf(pod, scene);
   const hue = lifecycle === 'ready' && own.health === 'good' ? revision?.hue : undefined;
   const look = { ...own, hue, isMissing: lifecycle === 'gone' };
+  // A pod that was deleted is no trouble, unless a rule still leads to it.
+  if (look.isMissing && !isTrouble(pod)) {
+    drawEmptyPlace(sheet, area, 'border');
+    const middle = { x: area.x + 1, y: area.y + Math.floor((area.height - 1) / 2), width: area.width - 2 };
+    writeCentred(sheet, area.width > 2 ? middle : area, 'dim', ...textsOf(pod, caption, false));
+    return;
+  }
   const isSolid = look.isLit && !look.isMissing && look.health !== 'off';
   const hasRevisionRow = revision?.hue !== undefined && area.height > 2 && area.width > 3;
   drawBlock(sheet, look, area, ...textsOf(pod, caption, !hasRevisionRow));
@@ -137,8 +144,8 @@ export function drawPod({ scene, sheet }: Sketch, pod: Pod, area: Area, caption 
 }
 
 /** @returns the longest first. The number of a revision stays when the name goes. */
-function textsOf({ group, lifecycle, name, revision }: Pod, caption: string, hasRevision: boolean): string[] {
-  const sign = podSigns[lifecycle];
+function textsOf({ group, health, lifecycle, name, revision }: Pod, caption: string, hasRevision: boolean): string[] {
+  const sign = podSigns[lifecycle === 'gone' && health === 'broken' ? 'failing' : lifecycle];
   const number = hasRevision && revision?.hue !== undefined ? `#${revision.number}` : '';
   const names = group === '' ? [name] : [`${group}-…${name}`, name];
   const shortest = number !== '' && lifecycle === 'ready' ? [number, String((revision?.number ?? 0) % 10)] : [sign];
@@ -158,7 +165,7 @@ function drawParts({ scene, sheet, words }: Sketch, node: NodeBox, area: Area, i
     const names = namesOfPart(part);
     const look = lookOf(part, scene);
     const signed = [' ', ''].flatMap((gap) => names.map((name) => `${signOfThing(part)}${gap}${name}`));
-    const texts = [...(part.isMissing ? names.map(words.without) : []), ...signed, ...names];
+    const texts = [...(part.isMissing ? names.map(words.without) : []), ...signed, ...names, signOfThing(part)];
     const place = { x: x + index * step, y, width: step - 1, height };
     if (isCrowded && look.isLit && look.health === 'good' && height === 1) writeLabel(sheet, place, 'good', ...texts);
     else drawBlock(sheet, look, place, ...texts);
