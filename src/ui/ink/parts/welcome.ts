@@ -1,6 +1,7 @@
 /** Lays out the first screen: a website on a living cluster, the key that breaks it, and the entries. */
 
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
+import { isTrouble } from '../../pictures/facts/thing.ts';
 import type { ByNodeScene } from '../../pictures/scene/cluster-scene.ts';
 import { rowsInSight } from '../../tutor/modes/home/lists/list.ts';
 import { websiteKeyOf } from '../../tutor/modes/website/website-key.ts';
@@ -69,6 +70,9 @@ function pictureRows({ cluster, state, text, theme }: TerminalModel, width: numb
   const website = lastWebsite([stage], () => ({
     ...stage,
     visitors: stage.visitors.map((visitor) => ({ ...visitor, name: text.website.visitors, answer: '', word: '' })),
+    entrances: stage.entrances.map((way) => way.map((thing) => (isTrouble(thing) ? thing : { ...thing, word: '' }))),
+    dns: undefined,
+    proxy: undefined,
     objects: [],
     askedDetails: [],
     furtherDetails: [],

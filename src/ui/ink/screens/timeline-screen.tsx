@@ -8,10 +8,11 @@ import { useModel } from '../hooks/use-model.ts';
 import { inside, type PaneSize } from '../pane.ts';
 import { composeDifferences, composeTimeline } from '../parts/timeline.ts';
 import { composeTrace } from '../parts/trace.ts';
-import { drawScene, sceneSize } from '../scene/draw-scene.ts';
+import { drawScene } from '../scene/draw-scene.ts';
 
-/** The scene with the border and the padding of its pane. */
-const scenePane = { width: sceneSize.width + 4, height: sceneSize.height + 2 };
+/** The heights of the scene's pane, with its border. It grows once the trace has its usual rows. */
+const scenePane = { least: 8, most: 16 };
+const usualTrace = 8;
 
 export function TimelineScreen() {
   const { state, text } = useModel();
@@ -55,11 +56,12 @@ function Differences(size: PaneSize) {
 
 /** The scene, and the trace in the rows that it leaves. */
 function Moment({ width, height }: PaneSize) {
-  const traceHeight = height - scenePane.height;
+  const sceneHeight = Math.max(scenePane.least, Math.min(scenePane.most, height - usualTrace));
+  const traceHeight = height - sceneHeight;
   const hasTrace = traceHeight >= 3;
   return (
     <>
-      <MomentScene width={width} height={hasTrace ? scenePane.height : height} />
+      <MomentScene width={width} height={hasTrace ? sceneHeight : height} />
       {hasTrace && <MomentTrace width={width} height={traceHeight} />}
     </>
   );
@@ -77,7 +79,7 @@ function MomentScene({ width, height }: PaneSize) {
         : text.time.goingTo(time);
   const scene = cluster.scene(state.language, state.overlays.includes('map'));
   const rows = drawScene(scene, { ...inside(width, height), theme });
-  const lines = rows.map((row) => row?.text ?? '');
+  const lines = rows.map((row) => row.text);
   const remark = clusterRemark(cluster.cluster(), text.language);
   return <Pane title={title} remark={remark} width={width} height={height} lines={lines} />;
 }

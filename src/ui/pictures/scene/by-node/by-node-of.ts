@@ -17,6 +17,7 @@ import { trafficOf } from '../../facts/traffic/traffic-of.ts';
 import { targetOf } from '../../subject/objects.ts';
 import { serviceNamed } from '../../subject/services.ts';
 import type { Subject } from '../../subject/subject.ts';
+import { isOfSystem } from '../../subject/workloads.ts';
 import { chosenDetailsOf } from '../chosen.ts';
 import { type ByNodeScene, noAttention, thingsOf } from '../cluster-scene.ts';
 import { boxesOf } from './boxes.ts';
@@ -38,7 +39,12 @@ export function byNodeOf(subject: Subject): ByNodeScene {
   const alive = contents.pods.filter((pod) => !isOver(pod));
   // Finished pods matter only on the stage, or while no others exist.
   const listed = alive.length > 0 && !entries.includes('stage') ? alive : contents.pods;
-  const every = [...podThingsOf(subject, listed, 3), ...unlistedPodsOf(subject), ...traffic.gone.map(({ pod }) => pod)];
+  const own = podThingsOf(subject, listed, 3);
+  // A component's pod that is deleted or outlives its object is no pod of the user's.
+  const unlisted = unlistedPodsOf(subject).filter(
+    ({ group, key }) => !isOfSystem(key.split('/')[1]) || (group !== '' && own.some((pod) => pod.group === group)),
+  );
+  const every = [...own, ...unlisted, ...traffic.gone.map(({ pod }) => pod)];
   // A visitor stands above the nodes, and not on its own.
   const pods = [...new Map(every.map((pod) => [pod.key, pod])).values()].filter(
     ({ key }) => !visitors.some((visitor) => visitor.key === key),

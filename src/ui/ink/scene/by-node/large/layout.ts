@@ -201,10 +201,14 @@ function drawNetworkFaults({ scene, sheet }: Sketch, row: RowSpace): void {
 function drawObjects({ scene, sheet }: Sketch, area: Area): void {
   const objects = scene.objects.slice(0, Math.min(mostObjects, area.width / narrowestObject));
   const column = columnsIn(area, objects.length, Math.floor(area.width / 2));
+  // Kinds are drawn on all blocks or on none.
+  const hasKinds = objects.every(({ kind, name }) => cells(`● ${kind} ${name}`) + 2 <= column(0).width);
   for (const [index, object] of objects.entries()) {
-    const { kind, name, word } = object;
-    const titles = [...(objects.length > 2 ? [] : [`${kind} ${name}`.trim()]), name].map((title) => `${signOfThing(object)} ${title}`);
-    const worded = word === '' ? [] : titles.map((title) => `${title} · ${word}`);
-    drawBlock(sheet, lookOf(object, scene), { ...area, ...column(index) }, ...worded, ...titles);
+    const { health, kind, name, word } = object;
+    const title = [health === 'unrevealed' ? '' : signOfThing(object), hasKinds ? kind : '', name]
+      .filter(Boolean)
+      .join(' ');
+    const texts = word === '' ? [title] : [`${title} · ${word}`, title];
+    drawBlock(sheet, lookOf(object, scene), { ...area, ...column(index) }, ...texts);
   }
 }

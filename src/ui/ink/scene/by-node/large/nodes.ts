@@ -1,6 +1,6 @@
 /** The nodes on the stage, with their pods, their kubelet and their kube-proxy. */
 
-import { isTrouble, type NodeBox, type Pod, type State } from '../../../../pictures/facts/thing.ts';
+import { isTrouble, type NodeBox, type Pod, type State, type Thing } from '../../../../pictures/facts/thing.ts';
 import { podSigns } from '../../../../pictures/scene/signs.ts';
 import { cells } from '../../../../words/line.ts';
 import type { Point } from '../../../canvas.ts';
@@ -34,7 +34,8 @@ const mostNamedPods = 3;
 /** @returns by the key of each pod, the cell at which a wire to it enters the node */
 export function drawNode(sketch: Sketch, node: NodeBox, area: Area, rows: NodeRows): [string, Point][] {
   const { scene, sheet } = sketch;
-  const { isMissing, name, parts, pods, word } = node;
+  const { isMissing, name, pods, word } = node;
+  const parts = scene.isClosed ? [] : node.parts;
   const { x, y, width, height } = area;
   const look = lookOf(node, scene);
   const holdsLit = [node, ...parts, ...pods.listed].some((each) => isLit(each, scene));
@@ -51,7 +52,7 @@ export function drawNode(sketch: Sketch, node: NodeBox, area: Area, rows: NodeRo
   const hasSolidPart = parts.some((part) => isLit(part, scene));
   const doors = drawPods(sketch, node, { ...inner, y: y + 1, height: rows.pods }, hasSolidPart);
   // Below a solid pod of one row, a solid part of the same colour would look like its lower half.
-  drawParts(sketch, node, foot, rows.pods === 1 && pods.listed.some((pod) => isLit(pod, scene)));
+  drawParts(sketch, parts, foot, rows.pods === 1 && pods.listed.some((pod) => isLit(pod, scene)));
   return doors;
 }
 
@@ -61,10 +62,12 @@ function drawPods(sketch: Sketch, node: NodeBox, whole: Area, needsGap: boolean)
   const fits = total <= listed.length && listed.length <= whole.width / 2;
   const space = fits ? whole : { ...whole, width: whole.width - cells(`+${total}`) };
   const pods = withTroubleKept(listed, space.width / 2);
-  const hasCaption = space.height > 1 && (total > mostNamedPods || pods.some((pod) => captionOf(pod).word !== ''));
+  // A node without power says so for all its pods.
+  const hasWords = !node.isMissing && pods.some((pod) => captionOf(pod).word !== '');
+  const hasCaption = space.height > 1 && (total > mostNamedPods || hasWords);
   const height = space.height - Number(hasCaption);
   const [only] = pods;
-  const inside = !hasCaption && only && pods.length === 1 ? captionOf(only).word : '';
+  const inside = hasWords && !hasCaption && only && pods.length === 1 ? captionOf(only).word : '';
   const longest = Math.max(...pods.map((pod) => cells(textsOf(pod, '', true)[0] ?? '') + 2));
   const column = columnsIn(space, pods.length, inside === '' ? Math.max(widestTile, 4 * height, longest) : space.width);
   const doors = pods.map((pod, index): [string, Point] => {
@@ -126,7 +129,7 @@ export function drawPod({ scene, sheet }: Sketch, pod: Pod, area: Area, caption 
   if (look.isMissing && !isTrouble(pod)) {
     drawEmptyPlace(sheet, area, 'border');
     const middle = { x: area.x + 1, y: area.y + Math.floor((area.height - 1) / 2), width: area.width - 2 };
-    writeCentred(sheet, area.width > 2 ? middle : area, 'dim', ...textsOf(pod, caption, false));
+    writeLabel(sheet, area.width > 2 ? middle : area, 'dim', ...textsOf(pod, caption, false));
     return;
   }
   const isSolid = look.isLit && !look.isMissing && look.health !== 'off';
@@ -157,9 +160,9 @@ function textsOf({ group, health, lifecycle, name, revision }: Pod, caption: str
 }
 
 /** @param isCrowded  a part that is well stays an outline */
-function drawParts({ scene, sheet, words }: Sketch, node: NodeBox, area: Area, isCrowded: boolean): void {
+function drawParts({ scene, sheet, words }: Sketch, all: readonly Thing[], area: Area, isCrowded: boolean): void {
   const { x, y, width, height } = area;
-  const parts = withTroubleKept(node.parts, Math.max(2, Math.floor((width + 1) / widestPart)));
+  const parts = withTroubleKept(all, Math.max(2, Math.floor((width + 1) / widestPart)));
   const step = Math.floor((width + 1) / parts.length);
   for (const [index, part] of parts.entries()) {
     const names = namesOfPart(part);

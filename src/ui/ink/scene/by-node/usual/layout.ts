@@ -44,7 +44,7 @@ const heightOf = (rows: Rows): number => total(Object.values(rows));
 const narrowestPicture = 48;
 /** The picture is wider only if it has more than three nodes, or details. */
 const usualWidth = 104;
-const nodeWidths = { narrowest: 12, plain: 32, detailed: 44 };
+const nodeWidths = { narrowest: 12, plain: 32, detailed: 44, alone: 64 };
 const mostNoteRows = 3;
 
 type Pieces = ReturnType<typeof piecesOf>;
@@ -75,10 +75,9 @@ function piecesOf(brush: NodeBrush, room: Pick<SceneRoom, 'controls' | 'width'>)
   const levels = levelsOf(scene);
   const nodes = nodesThatFit(scene, room.width);
   const hasDetails = levels.some(({ details }) => details.some((kind) => kind !== 'remark'));
-  const widest = hasDetails ? nodeWidths.detailed : nodeWidths.plain;
+  const widest = !hasDetails ? nodeWidths.plain : nodes.length > 1 ? nodeWidths.detailed : nodeWidths.alone;
   const width = Math.min(room.width, Math.max(usualWidth, nodes.length * (widest + 2)));
-  const spare = width / nodes.length - nodeWidths.plain;
-  const gap = spare >= 2 ? 4 : !hasDetails && !room.controls?.length && spare >= -8 ? 2 : 1;
+  const gap = width / nodes.length >= nodeWidths.plain + 2 ? 4 : 1;
   const column = columnsIn({ x: 0, width }, nodes.length, widest, gap);
   const centre = middleOf(nodes.length % 2 === 1 ? column((nodes.length - 1) / 2) : { x: 0, width });
   const asked = levels.find(({ isSpare }) => !isSpare) ?? plainLevel;
@@ -126,11 +125,15 @@ function planOf(pieces: Pieces, height: number): Rows {
   wish('notes', rowsForMoments(scene, pieces.room.width), notes(1));
   wish('way', Number(hasWay && scene.visitors.length > 0));
   wish('waiting', scene.isClosed ? waiting : 0);
+  wish('objects', Number(scene.objects.some(({ key }) => emphasisOf(key, scene))));
   wish('pods', ...heights(fillings, 'names').map((count) => Math.min(count, 2)));
   wish('way', Number(hasWay));
+  // The node's lower edge has room for one more.
+  wish('details', details - 1);
+  wish('pods', ...heights(fillings, 'asked').slice(-1));
   wish('objects', Math.min(1, shelves.length));
-  wish('details', Math.min(1, details), details);
   wish('bus', 1);
+  wish('details', details);
   wish('pods', ...heights(fillings, 'names'), ...heights(fillings, 'asked'));
   wish('wires', Number(rows.way > 0 && scene.entrances.length > 0));
   wish('notes', notes(2));

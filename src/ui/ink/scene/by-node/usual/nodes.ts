@@ -55,7 +55,10 @@ export function fillingsOf(
     const blocks = nodes.map(({ pods }) => form(pods, brush, width - margins));
     return { kind, blocks, height: largest(blocks.map((block) => block?.height ?? 0)) };
   };
-  const detailed = levels.filter(({ details }) => details.some((kind) => kind !== 'remark' && kinds.has(kind)));
+  // An address alone would leave a card empty.
+  const detailed = levels.filter(({ details, isSpare }) =>
+    details.some((kind) => kind !== 'remark' && (kind !== 'address' || !isSpare) && kinds.has(kind)),
+  );
   const fillings = detailed.flatMap((level) =>
     level.isSpare
       ? filling('spareCards', asCards(level))
@@ -105,9 +108,11 @@ export function drawNodes(
 /** The name and the switch come first. A state that has no room beside them goes to the node's foot. */
 function headOf(node: NodeBox, brush: NodeBrush, width: number) {
   const named = nameOf(node, brush.scene, { isFramed: true, text: shortened(node.name, width - margins - 2) });
-  const title = separated([named, markOf(node, brush.scene)]);
+  // A broken node has its own cross.
+  const mark = node.health === 'broken' ? [] : markOf(node, brush.scene);
+  const title = separated([named, mark]);
   const [state, controls] = [isTrouble(node) ? stateOf(node) : [], controlsOn(node, brush)];
-  const sign = isEmpty(markOf(node, brush.scene)) ? state.slice(0, 1) : [];
+  const sign = isEmpty(mark) ? state.slice(0, 1) : [];
   const whole = separated([state, controls]);
   const corner = [whole, controls, sign].find((each) => !isEmpty(each) && widthInEdge(title, each) <= width) ?? [];
   return { title, corner, isStateSaid: corner === whole || isEmpty(state) };

@@ -1,7 +1,8 @@
 /** What stands on no node, below the control plane: the pods that wait for one, and the other objects. */
 import type { Thing } from '../../../../pictures/facts/thing.ts';
 import type { Level } from '../../../../pictures/scene/levels.ts';
-import { type Block, beside, lines, stacked, total } from '../../parts/block.ts';
+import { type Block, beside, lines, stacked } from '../../parts/block.ts';
+import { controlsOn } from '../../parts/controls.ts';
 import { detailRows } from '../../parts/details.ts';
 import {
   firstThatFits,
@@ -14,10 +15,11 @@ import {
   widthOf,
 } from '../../parts/phrase.ts';
 import { podName, podWord, signsOf } from '../../parts/pods.ts';
-import { cardOf, pillOf } from '../../parts/things.ts';
+import { cardOf, headingOf, pillOf } from '../../parts/things.ts';
 import { visitorInRow } from '../../parts/visitor.ts';
 import { partWordsIn } from '../../parts/words.ts';
 import type { NodeBrush } from '../sketch.ts';
+import { rowsOfCards } from './pods.ts';
 import { entranceOf } from './way.ts';
 
 export interface Shelf extends Block {
@@ -48,7 +50,10 @@ export function shelvesOf(brush: NodeBrush, levels: readonly Level[], width: num
   const { dns, entrances, objects, proxy, visitors } = brush.scene;
   const things = [objects, proxy ?? [], dns ?? []].flat();
   const ways = [
-    ...visitors.slice(1).map((visitor) => visitorInRow(visitor, brush, stripLength, widestAnswer)),
+    ...visitors
+      .slice(1)
+      .filter(({ isMissing }) => !isMissing)
+      .map((visitor) => visitorInRow(visitor, brush, stripLength, widestAnswer)),
     ...entrances.slice(1).map((way) => firstThatFits([entranceOf(way, brush), entranceOf(way, brush, true)], width)),
   ];
   if (things.length + ways.length === 0) return [];
@@ -76,7 +81,12 @@ export function shelvesOf(brush: NodeBrush, levels: readonly Level[], width: num
 /** A pill, and after it as many of its details as fit. */
 function inRow(thing: Thing, brush: NodeBrush, width: number, isBrief: boolean): Phrase {
   const details = detailRows(thing, brush);
-  const pill = pillOf(thing, brush, { isBrief });
+  const controls = controlsOn(thing, brush);
+  // Brackets around buttons would look like one more button.
+  const pill =
+    controls.length > 0
+      ? separated([headingOf(thing, brush, { isBrief }), controls])
+      : pillOf(thing, brush, { isBrief });
   const forms = details.map((_, dropped) =>
     separated([pill, separated(details.slice(0, details.length - dropped), twoSpaces)]),
   );
@@ -84,14 +94,8 @@ function inRow(thing: Thing, brush: NodeBrush, width: number, isBrief: boolean):
 }
 
 function cardsOf(things: readonly Thing[], brush: NodeBrush, width: number): Block {
-  const rows: Block[][] = [];
-  for (const card of things.map((thing) => cardOf(thing, brush))) {
-    const row = rows.at(-1);
-    const widths = [...(row ?? []), card].map((each) => each.width);
-    if (row && total(widths, 1) <= width) row.push(card);
-    else rows.push([card]);
-  }
-  return stacked(rows.map((row) => beside(row)));
+  const cards = things.map((thing) => cardOf(thing, brush));
+  return stacked(rowsOfCards(cards, width).map((row) => beside(row)));
 }
 
 /** The first phrases in one row, and the number of the others. */

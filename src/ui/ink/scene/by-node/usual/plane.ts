@@ -21,6 +21,8 @@ export interface Plane {
   readonly blocks: readonly Block[];
   /** The words of the components in trouble are in it. */
   readonly hasWords: boolean;
+  /** The least gap between two. */
+  readonly gap: number;
 }
 
 interface Form {
@@ -28,6 +30,7 @@ interface Form {
   readonly hasControls?: boolean;
   /** Of a pill. */
   readonly hasBrackets?: boolean;
+  readonly isTight?: boolean;
   /** Of the copies in a box. */
   readonly hasMachines?: boolean;
 }
@@ -40,6 +43,7 @@ const pillForms: readonly Form[] = [
   { hasWords: true, hasBrackets: true },
   { hasBrackets: true },
   {},
+  { isTight: true },
 ];
 const boxForms: readonly Form[] = [
   { hasWords: true, hasControls: true, hasMachines: true },
@@ -53,8 +57,8 @@ export function planeOf(brush: NodeBrush, width: number, isBoxed: boolean): Plan
   for (const form of isBoxed ? boxForms : pillForms) {
     const blocks = roles.map((role) => (isBoxed ? boxOf(role, brush, form) : lines([pillOf(role, brush, form)])));
     const widths = blocks.map((block) => block.width);
-    if (total(widths, isBoxed || form.hasBrackets ? 1 : 2) <= width)
-      return { blocks, hasWords: form.hasWords === true };
+    const gap = isBoxed || form.hasBrackets || form.isTight ? 1 : 3;
+    if (total(widths, gap) <= width) return { blocks, gap, hasWords: form.hasWords === true };
   }
   return undefined;
 }
@@ -150,12 +154,12 @@ function boxOf(role: Role, brush: NodeBrush, form: Form): Block {
 }
 
 /** @returns the place of each component. The API server stands at `centre` if the others leave room for that. */
-export function placesOf({ blocks }: Plane, width: number, centre: number): Pick<Area, 'width' | 'x'>[] {
+export function placesOf({ blocks, gap: least }: Plane, width: number, centre: number): Pick<Area, 'width' | 'x'>[] {
   const widths = blocks.map((block) => block.width);
   const [scheduler = 0, controllers = 0, hub = 0] = widths;
   const before = centre - Math.floor(hub / 2) - scheduler - controllers;
   const most = Math.min(3, Math.floor((width - total(widths)) / 3));
-  const gap = Math.min(most, Math.max(1, Math.floor(before / 2)));
+  const gap = Math.min(most, Math.max(least, Math.floor(before / 2)));
   const gaps = [gap, gap, most];
   let x = Math.max(0, Math.min(before - 2 * gap, width - total(widths) - total(gaps)));
   return widths.map((each, index) => {

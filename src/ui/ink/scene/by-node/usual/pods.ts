@@ -1,7 +1,7 @@
 /** The pods of a node in each of their forms: cards, rows with details, names, and signs. */
 import type { Pod, Pods } from '../../../../pictures/facts/thing.ts';
 import type { Level } from '../../../../pictures/scene/levels.ts';
-import { type Block, beside, keyed, lines, stacked, total } from '../../parts/block.ts';
+import { type Block, beside, keyed, lines, stacked } from '../../parts/block.ts';
 import { controlsOn } from '../../parts/controls.ts';
 import { detailRows } from '../../parts/details.ts';
 import type { Brush } from '../../parts/look.ts';
@@ -29,22 +29,32 @@ function namesOf(pod: Pod, brush: Brush): Phrase[] {
   return [true, false].map((hasGroup) => podName(pod, brush, { hasGroup, hasRevision: true }));
 }
 
+/** Fills rows of `width` cells with the cards, in their order. */
+export function rowsOfCards(cards: readonly Block[], width: number): Block[][] {
+  const rows: Block[][] = [];
+  for (const card of cards) {
+    const row = rows.at(-1);
+    if (row && beside([...row, card]).width <= width) row.push(card);
+    else rows.push([card]);
+  }
+  return rows;
+}
+
 /** Cards stand side by side where they fit, and one alone takes the whole width. */
 export const asCards =
   (level: Level): PodForm =>
   (pods, brush, width) => {
     if (!areNamed(pods)) return undefined;
-    const rows: Block[][] = [];
-    for (const pod of pods.listed) {
-      const cardOf = (hasGroup: boolean) =>
-        podCard(pod, { ...brush, level }, { hasGroup, hasRevision: true, widest: width - 4 });
-      const card = ifFits(cardOf(true), width) ?? cardOf(false);
-      const row = rows.at(-1);
-      const widths = [...(row ?? []), card].map((each) => each.width);
-      if (row && total(widths, 1) <= width) row.push(card);
-      else rows.push([card]);
-    }
-    return ifFits(stacked(rows.map((row) => (row.length === 1 ? stacked(row) : beside(row)))), width);
+    // The address stands in a card's edge, where it costs no row.
+    const isFree = brush.scene.furtherDetails.includes('address') && !level.details.includes('address');
+    const shown: Level = isFree ? { ...level, details: [...level.details, 'address'] } : level;
+    const cardOf = (pod: Pod, hasGroup: boolean) =>
+      podCard(pod, { ...brush, level: shown }, { hasGroup, hasRevision: true, widest: width - 4 });
+    const cards = pods.listed.map((pod) => ifFits(cardOf(pod, true), width) ?? cardOf(pod, false));
+    return ifFits(
+      stacked(rowsOfCards(cards, width).map((row) => (row.length === 1 ? stacked(row) : beside(row)))),
+      width,
+    );
   };
 
 /** A pod's word and details follow its name, and go on in the next rows. */
@@ -55,12 +65,12 @@ export const withDetails =
     const rowsOf = (pod: Pod): Phrase[] => {
       const rest = [podWord(pod), ...detailRows(pod, { ...brush, level }, width - 2)];
       const inOneRow = namesOf(pod, brush).flatMap((name) =>
-        [controlsOn(pod, brush), []].map((controls) => separated([name, ...rest, controls])),
+        [controlsOn(pod, brush), []].map((controls) => separated([name, separated(rest, twoSpaces), controls])),
       );
       const row = firstThatFits(inOneRow, width);
       if (row.length > 0) return [row];
       const name = namesOf(pod, brush).find((each) => widthOf(each) <= width) ?? podName(pod, brush);
-      return [name, ...flowed(rest, width - 2).map((each) => [indent, ...each])];
+      return [name, ...flowed(rest, width - 2, twoSpaces).map((each) => [indent, ...each])];
     };
     return ifFits(stacked(pods.listed.map((pod) => keyed(pod.key, lines(rowsOf(pod))))), width);
   };
@@ -80,8 +90,9 @@ export const asNames: PodForm = (pods, brush, width) => {
 export function asSigns(pods: Pods, brush: Brush, width: number, height: number): Block {
   const worst = worstOf(pods.listed);
   const word = worst ? podWord(worst) : [];
+  // Before a word, the number of a revision would read as a count.
   const forms = [
-    ...[space, span('')].map((gap) => signsOf(pods, brush, { hasRevision: true }, gap)),
+    ...[space, span('')].map((gap) => signsOf(pods, brush, { hasRevision: !worst }, gap)),
     ...pods.counts.map((_, dropped) => countsOf(pods.counts.slice(0, pods.counts.length - dropped))),
   ];
   if (height > 1) return lines([firstThatFits(forms, width), firstThatFits([word], width)]);

@@ -1,5 +1,5 @@
 /** Turns the troubles that have no room at their things into notes, so that a small picture still says them. */
-import { isFault, isTrouble, type NodeBox, type State } from '../../../../pictures/facts/thing.ts';
+import { isFault, isTrouble, type NodeBox, type State, type Thing } from '../../../../pictures/facts/thing.ts';
 import type { Note } from '../../../../pictures/scene/cluster-scene.ts';
 import { isMoment } from '../../parts/notes.ts';
 import { networkFaultsOf } from '../links.ts';
@@ -29,6 +29,7 @@ export function notesOf(brush: NodeBrush, said: Said): Note[] {
   const symptoms = [
     ...networkFaultsOf(scene).flatMap((link) => symptom(link, undefined, link.word)),
     ...ofPlane(brush, said),
+    ...ofParts(brush),
     ...scene.nodes.flatMap((node) => ofNode(node, brush, said)),
   ];
   const own = (moment: Note['moment']) => scene.notes.filter((note) => note.moment === moment);
@@ -59,13 +60,21 @@ function ofPlane(brush: NodeBrush, said: Said): Note[] {
   ];
 }
 
+/** Parts that fail alike share a note: `kube-proxy on node-1, node-2: removed`. */
+function ofParts({ scene, words }: NodeBrush): Note[] {
+  const isUnsaid = (part: Thing) => isFault(part) && !scene.notes.some(({ at }) => at === part.key);
+  const faults = scene.nodes.flatMap((node) => node.parts.filter(isUnsaid).map((part) => ({ node, part })));
+  return faults.flatMap(({ part }) => {
+    const alike = faults.filter((other) => other.part.name === part.name && other.part.word === part.word);
+    const hosts = alike.map(({ node }) => node.name).join(', ');
+    return alike[0]?.part === part ? symptom(part, undefined, `${part.name} ${words.on} ${hosts}: ${part.word}`) : [];
+  });
+}
+
 function ofNode(node: NodeBox, brush: NodeBrush, said: Said): Note[] {
-  const { scene, words } = brush;
-  const parts = node.parts.filter((part) => isFault(part) && !scene.notes.some(({ at }) => at === part.key));
   const unsaid = askedDetailsOf(node, brush).slice(said.details);
   return [
     ...(isTrouble(node) && !said.stateOf(node) ? symptom(node, node.key, node.word) : []),
-    ...parts.flatMap((part) => symptom(part, undefined, `${part.name} ${words.on} ${node.name}: ${part.word}`)),
     ...unsaid.flatMap(({ health = 'good', word = '' }) =>
       isFault({ health }) ? symptom({ health }, node.key, word) : [],
     ),

@@ -19,6 +19,7 @@ export interface Way {
 }
 
 const shortestStrip = 8;
+const wordsFrom = 100;
 
 /** `( Ingress shop ) ─▸ ( Service web )` */
 export function entranceOf(things: readonly Thing[], brush: NodeBrush, isBrief = false): Phrase {
@@ -38,11 +39,16 @@ function arrowBetween(from: Thing | undefined, to: Thing | undefined, { scene }:
 /** `visitor ■■■✗■■ ─▸ ( Service web ) "Menu 2.0"`, with the middle of the Service at `centre` if there is room. It is empty if nothing fits. */
 export function wayOf(brush: NodeBrush, width: number, centre: number): Way {
   const [[visitor], [whole = []]] = [brush.scene.visitors, brush.scene.entrances];
+  if (!visitor && whole.length === 0) return { phrase: [], door: centre };
   const name = visitor ? separated([visitorName(visitor, brush), controlsOn(visitor, brush)]) : [];
   const hasStrip = visitor !== undefined && visitor.visits.length > 0;
   // A visitor without a strip has only its answer to show how it fares.
   const own = visitor && !hasStrip ? separated([name, answerOf(visitor, Math.floor(width / 3))]) : name;
-  const forms = [whole, whole.slice(-1)].flatMap((things) => [false, true].map((isBrief) => ({ things, isBrief })));
+  // The strip needs the room more than the word of a Service that is well.
+  const quiet = whole.map((thing) =>
+    hasStrip && width < wordsFrom && !isTrouble(thing) ? { ...thing, word: '' } : thing,
+  );
+  const forms = [quiet, quiet.slice(-1)].flatMap((things) => [false, true].map((isBrief) => ({ things, isBrief })));
   for (const { isBrief, things } of [...forms, { things: [], isBrief: true }]) {
     const called = separated([arrowBetween(visitor, things[0], brush), entranceOf(things, brush, isBrief)]);
     const free = width - widthOf(own) - widthOf(called) - (visitor ? 2 : 0);
