@@ -27,6 +27,7 @@ import { createEditor } from '../../../src/ui/tutor/prompt/shell/line-editor.ts'
 import { createScrollback, print } from '../../../src/ui/tutor/prompt/shell/scrollback.ts';
 import type { Health } from '../../../src/ui/words/health.ts';
 import { inMode } from '../tutor/modes/lesson/in-mode.ts';
+import { website } from './scene/by-node-samples.ts';
 
 const part = (host: string, name: string, chartState: string, health: Health = 'good') => ({
   id: `${host}/${name}`,
@@ -48,6 +49,8 @@ const worker = (name: string, health: Health = 'good'): NodeView => ({
     part(name, 'kube-proxy', 'synced'),
   ],
 });
+
+const websites = { en: website(), es: website(undefined, {}, 'es') };
 
 export const fakeCluster: ClusterView = {
   name: 'small',
@@ -302,7 +305,7 @@ export function fakeProvider(): ClusterProvider & { view: ClusterView } {
     why: () => ({ name: '', lines: fakeWhy }),
     controls: () => [],
     shownControls: () => [],
-    stage: staticCluster((): ClusterView => provider.view).stage,
+    stage: (language: Language) => websites[language],
     asksForStage: () => false,
     scene: staticCluster((): ClusterView => provider.view).scene,
     faults: {

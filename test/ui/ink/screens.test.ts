@@ -30,7 +30,7 @@ const screens: Readonly<Record<string, readonly [Partial<TutorState>, Partial<Te
   lesson: [{}, inLesson],
   question: [{}, { screen: 'lesson', step: 'question', lesson: fakeQuestion }],
   sandbox: [{}, { screen: 'sandbox' }],
-  timeline: [{}, { overlay: 'timeline' }],
+  timeline: [{}, { overlay: 'timeline', cluster: { ...fakeProvider(), scene: fakeProvider().stage } }],
   differences: [{ timeline: { spanUs: undefined, isComparing: true } }, { overlay: 'timeline' }],
   why: [{}, { overlay: 'why' }],
   faults: [{}, { overlay: 'menu' }],
@@ -125,7 +125,7 @@ test('an error in a component is reported as a bug', async () => {
   const { app, tutor } = openFake({ openCluster: () => cluster });
   const wrong = new Error('made up');
   const bug = new Promise((resolve) => mountApp({ width: 80, height: 24, write: () => {} }, app, resolve));
-  cluster.panorama = () => {
+  cluster.stage = () => {
     throw wrong;
   };
   tutor.send({ type: 'frame.requested' });
@@ -133,7 +133,7 @@ test('an error in a component is reported as a bug', async () => {
 });
 
 test('escape sequences in the scene are made harmless', () => {
-  const note = { moment: 'symptom', tone: 'failing', at: undefined, text: 'evil\x1b]52;c;aGk=\x07name' } as const;
+  const note = { moment: 'symptom', health: 'broken', at: undefined, text: 'evil\x1b]52;c;aGk=\x07name' } as const;
   const cluster = { ...fakeProvider(), scene: () => ({ kind: 'empty', language: 'en', notes: [note] }) as const };
   const lines = frameOfModel(fakeModel({ width: 120, height: 40 }, { screen: 'sandbox', cluster }));
   const text = lines.join('\n');

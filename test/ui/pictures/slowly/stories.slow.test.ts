@@ -5,7 +5,7 @@ import { createRun } from '../../../../src/lessons/run/run.ts';
 import { prepare } from '../../../../src/lessons/start/prepare.ts';
 import { followInPieces, runAllSteps } from '../../../../src/sim/cluster/world.ts';
 import type { Typed } from '../../../../src/ui/pictures/mechanism/change.ts';
-import { placesOf } from '../../../../src/ui/pictures/scene/scene.ts';
+import { thingsOf } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
 import { allNotes } from '../../../../src/ui/pictures/slowly/notes.ts';
 import { findReplay } from '../../../../src/ui/pictures/slowly/replay.ts';
 import { sceneAtHop } from '../../../../src/ui/pictures/slowly/scene-at-hop.ts';
@@ -114,7 +114,7 @@ test('in the scene, each hop lights the place that acts, with a sentence that fi
     runAllSteps(followInPieces(found.start, found.inputs, atUs));
     const scene = sceneAtHop({ world: found.start, language: 'es', focus: undefined }, found, index);
     const [{ at, text } = { at: '', text: '' }] = scene.notes;
-    const place = placesOf(scene).find(({ key }) => key === at);
+    const place = thingsOf(scene).find(({ key }) => key === at);
     return `${place?.name.replace(/-\d/, '')}: ${text}`;
   });
   expect(hops).toMatchInlineSnapshot(`

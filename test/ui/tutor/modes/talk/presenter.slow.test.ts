@@ -148,7 +148,7 @@ describe('the talk', () => {
       const talk = await give(talkId);
       const shown = () => [talk.view().headline, talk.view().body.layout, talk.view().verdict?.count];
       const sum = () => {
-        const { closeUp } = sceneryOf(talk.tutor.model()).panorama ?? {};
+        const { closeUp } = sceneryOf(talk.tutor.model()).stage ?? {};
         return closeUp?.of === 'controller' ? closeUp.sum.map(({ count }) => count) : [];
       };
       await talk.step('p', '7');
@@ -196,7 +196,7 @@ describe('the talk', () => {
       await talk.step('p', '2');
       await talk.stepTo(() => {
         const { layout } = talk.view().body;
-        const kind = layout !== 'vote' && sceneryOf(talk.tutor.model()).panorama?.closeUp ? 'close-up' : layout;
+        const kind = layout !== 'vote' && sceneryOf(talk.tutor.model()).stage?.closeUp ? 'close-up' : layout;
         seen.set(kind, (seen.get(kind) ?? true) && isAlone());
         return layout === 'table';
       });

@@ -168,23 +168,24 @@ test.each([
 });
 
 const drawing = (isAskedFor: boolean) => ({
-  panorama: (_: string, isWhole: boolean) => ({ isAskedFor, isWhole, closeUp: 'etcd' }),
+  asksForStage: () => isAskedFor,
+  stage: (_: string, isWhole: boolean) => ({ isAskedFor, isWhole, closeUp: 'etcd' }),
   scene: () => 'scene',
   traffic: () => ({}),
 });
-const panorama = (isAskedFor: boolean, isWhole: boolean, closeUp?: string) => ({
-  panorama: { isAskedFor, isWhole, closeUp },
+const stage = (isAskedFor: boolean, isWhole: boolean, closeUp?: string) => ({
+  stage: { isAskedFor, isWhole, closeUp },
 });
 
 test.each<[boolean, Parts, object]>([
   [false, {}, { scene: 'scene' }],
-  [false, { bigScreen: { pane: 'cluster' } }, panorama(false, true, 'etcd')],
-  [false, { state: { overlays: ['map'] } }, panorama(false, true, 'etcd')],
-  [true, {}, panorama(true, false, 'etcd')],
+  [false, { bigScreen: { pane: 'cluster' } }, stage(false, true, 'etcd')],
+  [false, { state: { overlays: ['map'] } }, stage(false, true, 'etcd')],
+  [true, {}, stage(true, false, 'etcd')],
   [true, { slowly: { shownKind: 'film' } }, { scene: 'scene' }],
   [true, { slowly: { isBeforeOutcome: true } }, { scene: 'scene' }],
-  [true, { bigScreen: { before: 'Why?' } }, panorama(true, false)],
-  [true, { bigScreen: { before: 'Why?', pane: 'shell' } }, panorama(true, false, 'etcd')],
-])('a step that asks for the panorama (%s) has with %j the scenery %j', (isAskedFor, given, scenery) => {
+  [true, { bigScreen: { before: 'Why?' } }, stage(true, false)],
+  [true, { bigScreen: { before: 'Why?', pane: 'shell' } }, stage(true, false, 'etcd')],
+])('a step that asks for the stage (%s) has with %j the scenery %j', (isAskedFor, given, scenery) => {
   expect(sceneryOf(modelOf({ ...given, cluster: drawing(isAskedFor) }))).toEqual(scenery);
 });

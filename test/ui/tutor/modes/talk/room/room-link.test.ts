@@ -16,7 +16,7 @@ function link(given: Parts = {}, lines: unknown[] = ['']) {
     world,
     history: { shown: world },
     clock: () => ({ isPaused: false }),
-    panorama: () => ({}),
+    asksForStage: () => false,
     scene: () => 'scene',
     ...given.cluster,
   });
