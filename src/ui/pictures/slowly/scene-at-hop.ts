@@ -16,7 +16,9 @@ export function sceneAtHop(subject: Omit<Subject, 'entries'>, story: Story, inde
   const hosts = actors.flatMap((actor) => /^([^/]+)(?:\/(?:kubelet|containerd))?$/.exec(actor)?.[1] ?? []);
   const scene = byNodeOf({ ...subject, entries: ['machines', ...hosts.slice(0, 1).map((host) => `machine/${host}`)] });
   const targets = [...actors, ...hosts.map((host) => spelledOut(`node/${host}`))];
-  const [at] = targets.flatMap((target) => placeFor(scene, target, subject.world)?.key ?? []);
+  const places = targets.flatMap((target) => placeFor(scene, target, subject.world)?.key ?? []);
+  // Of several actors, one that is drawn comes before one for which its machine stands.
+  const at = places.find((key) => actors.includes(key)) ?? places[0];
   const text = captionAt(story, index, subject.language);
   return { ...scene, notes: [{ moment: 'beat', health: 'unrevealed', at, text }] };
 }

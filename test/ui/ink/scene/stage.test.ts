@@ -59,7 +59,13 @@ test('only the subject and the trouble are solid', () => {
   const beat = { index: 0, count: 1, sentence: '', actors: ['node-2/kubelet'], targets: ['pod/default/j424v'] };
   const text = textOf({ ...withBeat(staleRule(), beat), visitors: [] }, 78, 14, { theme: coloured });
   const solid = [...text.matchAll(/\x1b\[(?:\d+;)*7(?:;\d+)*m([^\x1b]*)/g)].map(([, words]) => words?.trim());
-  expect(solid.filter(Boolean)).toEqual(['web ✗ old rules on node-1', '✗', '10.244.5.2', '● web-…j424v', '● kubelet']);
+  expect(solid.filter(Boolean)).toEqual([
+    'web ✗ old rules on node-1',
+    '✗',
+    '✗ 10.244.5.2',
+    '● web-…j424v',
+    '● kubelet',
+  ]);
 });
 
 test('old and new pods differ in number and hue, and so do their answers', () => {

@@ -119,15 +119,15 @@ test('in the scene, each hop lights the place that acts, with a sentence that fi
   });
   expect(hops).toMatchInlineSnapshot(`
     [
-      "tú: 1/9 Pides al API server que escale el Deployment web.",
+      "kubectl: 1/9 Pides al API server que escale el Deployment web.",
       "etcd: 2/9 El API server guarda el cambio en etcd y te responde.",
       "controllers: 3/9 El controlador de Deployment escala el ReplicaSet de 3 a 9.",
       "controllers: 4/9 El controlador de ReplicaSet crea 6 pods.",
       "scheduler: 5/9 El scheduler elige node-1, node-2 y node-3 para 6 pods.",
-      "node: 6/9 Los kubelets arrancan 6 pods.",
-      "node: 7/9 Los kubelets declaran Ready 6 pods.",
+      "kubelet: 6/9 Los kubelets arrancan 6 pods.",
+      "kubelet: 7/9 Los kubelets declaran Ready 6 pods.",
       "controllers: 8/9 El controlador de EndpointSlice añade 6 pods al Service web.",
-      "node: 9/9 kube-proxy reescribe en 4 nodos las reglas para el Service.",
+      "kube-proxy: 9/9 kube-proxy reescribe en 4 nodos las reglas para el Service.",
     ]
   `);
 });
