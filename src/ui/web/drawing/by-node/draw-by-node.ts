@@ -52,8 +52,11 @@ export function drawStrip(scene: ByNodeScene, width: number): Drawing | undefine
 function stageChoices(scene: ByNodeScene, { height, width }: DrawingRoom): Choice[] {
   const levels = levelsOf(scene).filter(({ isSpare }) => !isSpare);
   const largest = height === undefined ? 1 : Math.max(1, Math.min(width / stage.width, height / stage.height));
-  const zooms = [1, 0.9, 0.8].map((share) => Math.max(1, share * largest));
-  const sizes = [...zooms.map((zoom) => ({ zoom, isTight: false })), ...zooms.map((zoom) => ({ zoom, isTight: true }))];
+  const sizesOf = (isTight: boolean, shares: readonly number[]) =>
+    shares
+      .map((share) => ({ isTight, zoom: Math.max(1, share * largest) }))
+      .filter(({ zoom }) => zoom === 1 || (height !== undefined && width / zoom >= stage.width));
+  const sizes = [...sizesOf(false, [1, 0.9, 0.8]), ...sizesOf(true, [1.3, 1.15, 1, 0.8, 0])];
   return levels.flatMap((level) => sizes.map((size) => ({ ...size, level })));
 }
 
