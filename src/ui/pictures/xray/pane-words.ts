@@ -4,8 +4,8 @@ import type { Bilingual } from '../../../sim/lib/language.ts';
 
 const english = {
   tabs: { scene: 'Scene', xray: 'X-ray', timeline: 'Timeline', trace: 'Trace', why: 'Why?' },
-  showMachines: 'show the machines',
-  showPath: 'show the path',
+  showByNode: 'show by node',
+  showByOwner: 'show by owner',
   withheld: 'The scene is hidden while you work on an exercise.',
   clock: 'Clock',
   moment: 'Moment',
@@ -28,8 +28,8 @@ const english = {
 
 const spanish: typeof english = {
   tabs: { scene: 'Escena', xray: 'Radiografía', timeline: 'Cronología', trace: 'Traza', why: '¿Por qué?' },
-  showMachines: 'ver las máquinas',
-  showPath: 'ver el camino',
+  showByNode: 'ver por nodo',
+  showByOwner: 'ver por dueño',
   withheld: 'La escena se oculta mientras haces un ejercicio.',
   clock: 'Reloj',
   moment: 'Momento',

@@ -44,8 +44,8 @@ function storyCaption({ cluster, state: { language } }: PageModel): Block[] {
 }
 
 function switchButton({ kind }: Scene, { state }: PageModel): Button {
-  const { showMachines, showPath } = paneWords[state.language];
-  return commandButton('map', kind === 'byNode' ? showPath : showMachines);
+  const { showByNode, showByOwner } = paneWords[state.language];
+  return commandButton('map', kind === 'byNode' ? showByOwner : showByNode);
 }
 
 /** @returns the width inside the pane, in CSS pixels. `work.css` gives the pane its share of the window */
