@@ -163,6 +163,15 @@ const Step = memo(function Step({
     observer.observe(text);
     return () => observer.disconnect();
   }, [id, keepsTask]);
+  // On a phone, the text gives way to the goals, which are not cut.
+  useEffect(() => {
+    const goalsBox = task.current;
+    if (!goalsBox) return;
+    const keepRoom = () => goalsBox.parentElement?.style.setProperty('--task', `${goalsBox.offsetHeight}px`);
+    const observer = new ResizeObserver(() => requestAnimationFrame(keepRoom));
+    observer.observe(goalsBox);
+    return () => observer.disconnect();
+  }, []);
   const hasVerdict = verdicts.length > 0;
   // On a phone, many goals would hide the verdict below them.
   useEffect(() => {

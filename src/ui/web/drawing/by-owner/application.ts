@@ -1,15 +1,15 @@
 /** The things of one group. The upper row has the visitors, the entrance and the Services, and the lower row the tiers. */
 import type { Group } from '../../../pictures/scene/cluster-scene.ts';
 import { cardPiece } from '../shapes/card.ts';
-import type { Context } from '../shapes/context.ts';
-import { loose, nothing, type Piece, type Placed, placed, row, stack } from '../shapes/piece.ts';
+import { loose, nothing, type Piece, type Placed, placed, row, stack, within } from '../shapes/piece.ts';
 import { tallyPiece, visitorPiece } from '../shapes/visitor.ts';
+import type { OwnerContext } from './form.ts';
 import { type TierPiece, tierPiece } from './tier.ts';
 
-export function applicationPiece(context: Context, group: Group, width: number): Piece {
+/** @param isAlone  the scene has no other group */
+export function applicationPiece(context: OwnerContext, group: Group, width: number, isAlone: boolean): Piece {
   const { isTight } = context;
   const gap = isTight ? 20 : 36;
-  const tiers = tiersOf(context, group, width, gap);
   const visitors = stack(
     group.visitors.map((visitor) => visitorPiece(context, visitor)),
     6,
@@ -21,6 +21,8 @@ export function applicationPiece(context: Context, group: Group, width: number):
       gap / 2,
     ),
   );
+  if (context.form.isDown) return stack([start, downwards(context, group, services, width)], 12, 0);
+  const tiers = tiersOf(context, group, width, gap, isAlone && group.entrance.length === 0);
   const [first] = group.visitors;
   const tally = first && !isTight ? loose(`tally ${first.key}`, tallyPiece(context, first.visits)) : nothing;
   const parts = { start, services, tiers, tally, gap, drop: isTight ? 18 : 38 };
@@ -31,10 +33,19 @@ export function applicationPiece(context: Context, group: Group, width: number):
   return stack([start, inTwoRows({ ...parts, start: nothing, tally: nothing }, width)], parts.drop * 0.8);
 }
 
+function downwards(context: OwnerContext, { tiers }: Group, services: readonly Piece[], most: number): Piece {
+  const gap = 20;
+  const width = Math.max(0, ...services.map((each) => each.width));
+  const rows = tiers.map((tier, index) =>
+    row([within(services[index] ?? nothing, { width }), tierPiece(context, tier, most - width - gap, false)], gap),
+  );
+  return stack(rows, 12, 0);
+}
+
 /** Each tier gets the width that it needs for one row of pods, or else an equal share of what the others leave. */
-function tiersOf(context: Context, { tiers }: Group, width: number, gap: number): TierPiece[] {
+function tiersOf(context: OwnerContext, { tiers }: Group, width: number, gap: number, isAlone: boolean): TierPiece[] {
   const room = width - gap * (tiers.length - 1);
-  const whole = tiers.map((tier) => tierPiece(context, tier, room, tiers.length === 1));
+  const whole = tiers.map((tier) => tierPiece(context, tier, room, isAlone && tiers.length === 1));
   const share = room / tiers.length;
   const narrow = whole.filter((tier) => tier.width <= share);
   const sumOf = (some: readonly Piece[]) => some.reduce((sum, piece) => sum + piece.width, 0);

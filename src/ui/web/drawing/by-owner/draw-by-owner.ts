@@ -1,40 +1,30 @@
 /** Draws the arrangement by owner: groups, in which requests come from above and pass from tier to tier. */
-import type { ByOwnerScene, Group } from '../../../pictures/scene/cluster-scene.ts';
-import type { Drawing, Size } from '../../frame/drawing.ts';
+import { isFault, type Link } from '../../../pictures/facts/thing.ts';
+import type { ByOwnerScene } from '../../../pictures/scene/cluster-scene.ts';
+import type { Drawing, Shape } from '../../frame/drawing.ts';
 import type { DrawingRoom } from '../room.ts';
-import { boxPiece, marginOf } from '../shapes/card.ts';
-import type { Context } from '../shapes/context.ts';
-import { drawFitted } from '../shapes/fit.ts';
-import { flow, loose, nothing, type Piece, stack, text } from '../shapes/piece.ts';
-import { drawingWords } from '../shapes/words.ts';
-import { applicationPiece } from './application.ts';
+import { drawingOf, fitScene } from '../shapes/fit.ts';
+import { shapeAt, wiringOf } from '../shapes/wires.ts';
+import { groupsPiece } from './groups.ts';
+import { podsIn } from './owner.ts';
 
 export function drawByOwner(scene: ByOwnerScene, room: DrawingRoom): Drawing {
-  return drawFitted(scene, room, (context, size) => groupsPiece(context, scene.groups, size));
+  const { context, piece, zoom } = fitScene(scene, room, (each, size) => groupsPiece(each, scene.groups, size));
+  const { flights, signs, wires } = wiringOf({ ...context, scene: withStandIns(scene, piece.shapes) }, piece.shapes);
+  return { ...drawingOf({ ...piece, shapes: [...piece.shapes, ...signs] }), zoom, wires, flights };
 }
 
-/** Groups stand side by side or in rows. When even signs do not fit, the least important groups are only counted. */
-function groupsPiece(context: Context, groups: readonly Group[], room: Size): Piece {
-  const gap = context.isTight ? 10 : 22;
-  const arranged = (shown: number, columns: number) => {
-    const width = (room.width - (columns - 1) * gap) / columns;
-    const pieces = groups.slice(0, shown).map((group) => groupPiece(context, group, width));
-    const left = groups.length - shown;
-    const more =
-      left > 0 ? loose('more groups', text(drawingWords[context.scene.language].more(left), 'text')) : nothing;
-    return stack([flow(pieces, room.width, [gap, gap]), more], 4);
-  };
-  const least = context.level.pods === 'counts' ? 1 : groups.length;
-  for (let shown = groups.length; shown >= least; shown--)
-    for (let columns = 1; columns <= Math.min(shown, 3); columns++) {
-      const piece = arranged(shown, columns);
-      if (piece.width <= room.width && piece.height <= room.height) return piece;
-    }
-  return arranged(least, 1);
-}
-
-function groupPiece(context: Context, group: Group, width: number): Piece {
-  const { frame } = group;
-  if (!frame) return applicationPiece(context, group, width);
-  return boxPiece(context, frame, applicationPiece(context, group, width - 2 * marginOf(context)));
+/** A workload that is drawn as one line takes the wires of its pods. Of several wires, one that is at fault stays. */
+function withStandIns(scene: ByOwnerScene, shapes: readonly Shape[]): ByOwnerScene {
+  const owners = scene.groups.flatMap(({ tiers }) => tiers.flatMap((tier) => tier.owners));
+  const lines = owners.filter(({ key }) => shapeAt(shapes, key)?.kind === 'card');
+  const standIns = new Map(lines.flatMap((owner) => podsIn(owner).listed.map(({ key }) => [key, owner.key])));
+  const drawn = (key: string) => standIns.get(key) ?? key;
+  const links = new Map<string, Link>();
+  for (const link of scene.links.toSorted((a, b) => Number(isFault(a)) - Number(isFault(b)))) {
+    const [from, to] = [drawn(link.from), drawn(link.to)];
+    links.set(`${link.kind} ${from} ${to}`, { ...link, from, to });
+  }
+  const trips = scene.trips.map((trip) => ({ ...trip, way: trip.way.map(drawn) }));
+  return { ...scene, links: standIns.size === 0 ? scene.links : [...links.values()], trips };
 }

@@ -1,28 +1,43 @@
 /** A workload is a box around what it owns: its pods, or its ReplicaSets or Jobs with theirs. */
-import { isFault, type Owner } from '../../../pictures/facts/thing.ts';
+import { isFault, type Owner, type PodCount, type Pods } from '../../../pictures/facts/thing.ts';
 import { stateWords } from '../../frame/drawing.ts';
 import { boxPiece, marginOf, titlePiece } from '../shapes/card.ts';
-import { type Context, hueOf } from '../shapes/context.ts';
+import { type Context, hueOf, outlineOf } from '../shapes/context.ts';
 import { controlsPiece } from '../shapes/controls.ts';
 import { detailsPiece } from '../shapes/details.ts';
-import { flow, nothing, type Piece, row, stack, text, within } from '../shapes/piece.ts';
+import { enclosed, nothing, type Piece, padded, paragraph, row, stack, text, within } from '../shapes/piece.ts';
 import { podsPiece, roomForPods } from '../shapes/pod.ts';
 import { drawingWords } from '../shapes/words.ts';
+import type { OwnerContext } from './form.ts';
 
 export interface OwnerRoom {
   /** The bounds of its width. */
   readonly least: number;
   readonly most: number;
   readonly isListed: boolean;
+  /** The scene is about this workload, so even its only ReplicaSet is drawn. */
+  readonly isSubject: boolean;
 }
 
-export function ownerPiece(context: Context, owner: Owner, room: OwnerRoom): Piece {
+/** Its own pods, and those of what it owns. */
+export function podsIn({ owners, pods }: Pick<Owner, 'owners' | 'pods'>): Pods {
+  const all = [...owners.map(podsIn), pods];
+  const counts = new Map<string, PodCount>();
+  for (const each of all.flatMap((some) => some.counts)) {
+    const state = `${each.lifecycle} ${each.health}`;
+    counts.set(state, { ...each, count: each.count + (counts.get(state)?.count ?? 0) });
+  }
+  const total = all.reduce((sum, some) => sum + some.total, 0);
+  return { listed: all.flatMap(({ listed }) => listed), counts: [...counts.values()], total };
+}
+
+export function ownerPiece(context: OwnerContext, owner: Owner, room: OwnerRoom): Piece {
+  if (context.form.owners === 'lines') return linePiece(context, owner, room.most);
   const margins = 2 * marginOf(context);
   const inner = { ...room, least: room.least - margins, most: room.most - margins };
-  const content =
-    owner.owners.length > 0
-      ? stack([innerOwners(context, owner.owners, inner), podsOf(context, owner, inner)], 8)
-      : ownPods(context, owner, inner);
+  const content = isNested(context, owner, room)
+    ? stack([innerOwners(context, owner.owners, inner), podsPiece(context, owner.key, owner.pods, inner.most)], 8)
+    : allPods(context, owner, inner);
   const corner = row([countPiece(context, owner), controlsPiece(context, owner)], 14);
   const most = inner.most - corner.width - 12;
   const title = stack([titlePiece(context, owner, most, 0), detailsPiece(context, owner, most, 0)], 2, 0);
@@ -35,72 +50,69 @@ export function ownerPiece(context: Context, owner: Owner, room: OwnerRoom): Pie
   });
 }
 
-function podsOf(context: Context, { key, pods }: Owner, { isListed, most }: OwnerRoom): Piece {
-  return podsPiece(context, key, pods, most, { isListed });
+function linePiece(context: Context, owner: Owner, most: number): Piece {
+  const title = titlePiece(context, owner, 0, 0);
+  const corner = row([countPiece(context, owner), controlsPiece(context, owner)], 8);
+  const pods = podsPiece(context, owner.key, podsIn(owner), Math.max(52, most - title.width - corner.width - 30));
+  return enclosed(padded(row([title, pods, corner], 8), 7, 3), outlineOf(context, owner, 'card'));
 }
 
-function ownPods(context: Context, owner: Owner, room: OwnerRoom): Piece {
-  return within(podsOf(context, owner, room), room.isListed ? {} : roomForPods(context));
+function isNested({ form, scene: { attention, notes } }: OwnerContext, { owners }: Owner, room: OwnerRoom): boolean {
+  const isPointedAt = ({ key }: Owner) => attention.named.includes(key) || notes.some(({ at }) => at === key);
+  // Beside a setting or a volume, the hues of the pods tell their revisions.
+  const isWorthIt = room.isSubject || (owners.length > 1 && !room.isListed) || owners.some(isPointedAt);
+  return form.owners === 'nested' && owners.length > 0 && isWorthIt;
 }
 
-/** They have one height, and share the spare width. */
+function allPods(context: Context, owner: Owner, { isListed, most }: OwnerRoom): Piece {
+  return within(podsPiece(context, owner.key, podsIn(owner), most, { isListed }), isListed ? {} : roomForPods(context));
+}
+
+/** They stand side by side, have one height, and share the spare width. */
 function innerOwners(context: Context, owners: readonly Owner[], room: OwnerRoom): Piece {
   const gap = context.isTight ? 6 : 10;
-  const [only] = owners;
-  // In a small room, the only ReplicaSet gives its frame to the pods.
-  if (only && owners.length === 1 && context.isTight && !isSubject(context, only)) return ownPods(context, only, room);
-  if (room.isListed) {
-    const least = Math.max(
-      room.least,
-      ...owners.map((owner) => innerOwner(context, owner, { ...room, least: 0 }).width),
-    );
-    return stack(
-      owners.map((owner) => innerOwner(context, owner, { ...room, least })),
-      gap,
-    );
-  }
-  const gaps = gap * (owners.length - 1);
-  const widthsIn = (most: number) =>
-    owners.map((owner) => innerOwner(context, owner, { ...room, most, least: 0 }).width);
-  const sumOf = (widths: readonly number[]) => widths.reduce((sum, width) => sum + width, gaps);
-  const most =
-    [room.most, (room.most - gaps) / owners.length].find((each) => sumOf(widthsIn(each)) <= room.most) ?? room.most;
-  const widths = widthsIn(most);
-  const spare = Math.floor(Math.max(0, room.least - sumOf(widths)) / owners.length);
-  const sized = (height: number) =>
+  const free = room.most - gap * (owners.length - 1);
+  const measured = (most: number) => owners.map((owner) => innerOwner(context, owner, { ...room, most, least: 0 }));
+  const widthOf = (pieces: readonly Piece[]) => pieces.reduce((sum, { width }) => sum + width, 0);
+  const inOneRow = measured(free);
+  const most = widthOf(inOneRow) <= free ? free : free / owners.length;
+  const pieces = most === free ? inOneRow : measured(most);
+  const spare = Math.floor(Math.max(0, room.least - (room.most - free) - widthOf(pieces)) / owners.length);
+  const height = Math.max(...pieces.map((piece) => piece.height));
+  return row(
     owners.map((owner, index) =>
-      innerOwner(context, owner, { ...room, most, least: (widths[index] ?? 0) + spare }, height),
-    );
-  return flow(sized(Math.max(...sized(0).map(({ height }) => height))), room.most, [gap, gap]);
-}
-
-function isSubject({ scene: { attention, links, notes } }: Context, { key }: Owner): boolean {
-  return (
-    attention.named.includes(key) ||
-    notes.some(({ at }) => at === key) ||
-    links.some(({ from, to }) => from === key || to === key)
+      innerOwner(context, owner, { ...room, most, least: (pieces[index]?.width ?? 0) + spare }, height),
+    ),
+    gap,
   );
 }
 
-/** A ReplicaSet is known by its revision, and a Job by its name. */
+/** A ReplicaSet is known by its revision and its image, and a Job by its name. */
 function innerOwner(context: Context, owner: Owner, room: OwnerRoom, height = 0): Piece {
-  const { kind, name, revision } = owner;
+  const { details, kind, name, revision } = owner;
+  const { isTight, scene } = context;
   const hue = hueOf(revision);
   const inner = { ...room, most: room.most - 2 * marginOf(context) };
   const corner = countPiece(context, owner);
   const most = Math.max(90, inner.most - corner.width - 12);
-  const numbered =
-    revision &&
-    (context.isTight ? `#${revision.number}` : `· ${drawingWords[context.scene.language].revision(revision.number)}`);
-  const heading = flow(
-    [text(kind, 'text', { looks: 'name' }), numbered ? text(numbered, 'text') : text(name, 'code')],
-    most,
-    [3, 0],
+  const which = !revision
+    ? name
+    : isTight
+      ? `#${revision.number}`
+      : `· ${drawingWords[scene.language].revision(revision.number)}`;
+  const image = isTight ? '' : (details.find((detail) => detail.kind === 'container')?.value ?? '');
+  const others = { ...owner, details: details.filter((detail) => detail.kind !== 'container') };
+  const title = stack(
+    [
+      paragraph(`${kind} ${which}`, 'text', { most, looks: 'name' }, 0),
+      text(image, 'mono', { most: Math.max(most, 160), looks: `strong ${hue}` }),
+      detailsPiece(context, others, most, 0),
+    ],
+    1,
     0,
   );
-  const title = stack([heading, detailsPiece(context, owner, most, 0)], 1, 0);
   const options = { width: room.least, height, isTitleBelow: true, title, corner, looks: `inner ${hue}` };
-  return boxPiece(context, owner, ownPods(context, owner, inner), options);
+  return boxPiece(context, owner, allPods(context, owner, inner), options);
 }
 
 /** `2/3`, or `3 → 2`. */
@@ -108,6 +120,6 @@ function countPiece({ isTight }: Context, owner: Owner): Piece {
   const { health, revision, word } = owner;
   if (word === '') return nothing;
   const font = isTight || word.length > 8 ? 'title' : 'medium';
-  if (isFault(owner)) return text(stateWords(owner), font, { tone: health });
-  return text(word, font, { looks: hueOf(revision) });
+  if (isFault(owner)) return paragraph(stateWords(owner), font, { most: 170, tone: health }, 1);
+  return paragraph(word, font, { most: 170, looks: hueOf(revision) }, 1);
 }

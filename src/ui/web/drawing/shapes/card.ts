@@ -57,7 +57,7 @@ export function cardPiece(context: Context, thing: Thing, options: CardOptions =
   const state = tight && !isTrouble(thing) && !thing.isMissing ? nothing : statePiece(thing, most);
   const head = stack([titlePiece(context, thing, most), state], 0);
   const body = stack([head, detailsPiece(context, thing, most), content], 4);
-  const margin = (tight ? 8 : 14) + (kind === 'capsule' ? 4 : 0);
+  const margin = (tight ? 8 : 14) + (kind === 'capsule' || kind === 'document' ? 4 : 0);
   const down = tight ? 5 : 9;
   // The lid of a disk takes a row.
   const inner = padded(

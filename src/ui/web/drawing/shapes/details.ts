@@ -27,7 +27,12 @@ export function detailsPiece(context: Context, thing: Thing, most: number, align
   const { picked } = context.scene.attention;
   const { leftOut, shown } = detailsAt(thing, context.level, ({ name, value }) => picked.includes(`${name}=${value}`));
   const pieces = shown.map((detail, index) =>
-    detailPiece(context, detail, { most, alignment, isFirstOfKind: shown[index - 1]?.kind !== detail.kind }),
+    detailPiece(context, detail, {
+      most,
+      alignment,
+      isWall: thing.shape === 'policy',
+      isFirstOfKind: shown[index - 1]?.kind !== detail.kind,
+    }),
   );
   const more = leftOut > 0 ? text(drawingWords[context.scene.language].more(leftOut), 'text') : nothing;
   return stack([...pieces, more], 3, alignment);
@@ -44,9 +49,11 @@ interface DetailRoom {
   readonly most: number;
   readonly alignment: Alignment;
   readonly isFirstOfKind: boolean;
+  /** The rules of a policy are the doors in its wall. */
+  readonly isWall: boolean;
 }
 
-function detailPiece(context: Context, detail: Detail, { alignment, isFirstOfKind, most }: DetailRoom): Piece {
+function detailPiece(context: Context, detail: Detail, { alignment, isFirstOfKind, isWall, most }: DetailRoom): Piece {
   const { health = 'unrevealed', kind, name, share, value, word = '' } = detail;
   const tone = health === 'unrevealed' ? undefined : health;
   const sign = tone && (isTrouble({ health }) || kind === 'probe') ? `${glyphs[health]} ` : '';
@@ -56,8 +63,9 @@ function detailPiece(context: Context, detail: Detail, { alignment, isFirstOfKin
   const parts = (...pieces: Piece[]) => flow(pieces, most, [6, 0], alignment);
   switch (kind) {
     case 'label':
-      return tagPiece(context, detail);
+      return name === '' ? remark : tagPiece(context, detail);
     case 'selector':
+      if (name === '') return remark;
       return flow(
         [
           isFirstOfKind && !context.isTight
@@ -80,8 +88,10 @@ function detailPiece(context: Context, detail: Detail, { alignment, isFirstOfKin
     }
     case 'value':
       return stack([main(value === '' ? name : `${name}=${value}`), remark], 0, alignment);
-    case 'rule':
-      return parts(main(name), code(name === '' || value === '' ? value : `→ ${value}`), remark);
+    case 'rule': {
+      const rule = parts(main(name), code(name === '' || value === '' ? value : `→ ${value}`), remark);
+      return isWall ? onChip(padded(rule, 7, 2), 'door', health) : rule;
+    }
     case 'mount':
     case 'probe':
       return parts(main(name), context.isTight ? nothing : code(value, 'quiet'), remark);

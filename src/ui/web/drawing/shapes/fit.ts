@@ -7,7 +7,6 @@ import type { DrawingRoom } from '../room.ts';
 import type { Context } from './context.ts';
 import { notePiece, withNotesBeside } from './notes.ts';
 import { flow, loose, type Piece, paragraph, stack, within } from './piece.ts';
-import { wiringOf } from './wires.ts';
 
 /** Arranges the things in about `room`, whose height may be infinite. It may return a larger piece, and then gets a poorer level. */
 export type Layout = (context: Context, room: Size) => Piece;
@@ -19,20 +18,11 @@ export interface Fitted {
   readonly zoom: number;
 }
 
-/** The room in which each enlargement begins. */
-const zooms = [
-  { zoom: 2, width: 1_500, height: 760 },
-  { zoom: 1.5, width: 1_050, height: 600 },
-  { zoom: 1.25, width: 720, height: 400 },
-];
+/** A rollout with its visitor needs this room. A larger one enlarges the print, so a picture has one size through a lesson. */
+const usualRoom = { width: 640, height: 390 };
+/** A narrower room, such as a phone's, always has small pods, so that they do not change their form from step to step. */
+const narrowBelow = 520;
 const gap = 10;
-
-/** The drawing with the wires of the scene's links. */
-export function drawFitted(scene: ClusterScene, room: DrawingRoom, layout: Layout): Drawing {
-  const { context, piece, zoom } = fitScene(scene, room, layout);
-  const { flights, signs, wires } = wiringOf(context, piece.shapes);
-  return { ...drawingOf({ ...piece, shapes: [...piece.shapes, ...signs] }), zoom, wires, flights };
-}
 
 /** Without wires, and without a description. */
 export function drawingOf({ height, shapes: all, width }: Piece): Drawing {
@@ -45,7 +35,7 @@ export function fitScene(
   scene: ClusterScene,
   room: DrawingRoom,
   layout: Layout,
-  choices = choicesOf(scene, room),
+  choices: readonly Choice[] = choicesOf(scene, room),
 ): Fitted {
   const { controls = [], height = Infinity, width } = room;
   const attempt = ({ isTight, level, zoom }: Choice, notes: readonly Note[]) => {
@@ -61,7 +51,8 @@ export function fitScene(
       const fitted = attempt(choice, notes);
       if (fitted.fits) return fitted;
     }
-  return attempt(poorest, first);
+  const [withNote, without] = [attempt(poorest, first), attempt(poorest, [])];
+  return withNote.fits || !without.fits ? withNote : without;
 }
 
 export interface Choice extends Pick<Context, 'isTight' | 'level'> {
@@ -75,15 +66,22 @@ const poorest: Choice = {
 };
 
 /** Spare details go first, then the enlargement, then the size of the pods, and the details of the subject last. */
-function choicesOf(scene: ClusterScene, room: DrawingRoom): Choice[] {
-  const largest = zooms.find(({ width, height }) => room.width >= width && (room.height ?? 0) >= height)?.zoom ?? 1;
+function choicesOf(scene: ClusterScene, { height = usualRoom.height, width }: DrawingRoom): Choice[] {
+  const isNarrow = width < narrowBelow;
+  // Without the boxes of workloads and nodes, less room is needed.
+  const boost = thingsOf(scene).some(({ shape }) => shape === 'owner' || shape === 'node') ? 1 : 1.15;
+  const share = isNarrow ? 1.15 : boost * Math.min(width / usualRoom.width, height / usualRoom.height);
+  const largest = Math.max(1, Math.floor(20 * share) / 20);
+  const zooms = [...new Set([1, 0.88, 0.77, 0].map((factor) => Math.max(1, largest * factor)))];
   const levels = levelsOf(scene);
-  const at = (zoom: number, isTight: boolean) => (level: Level) => ({ zoom, isTight, level });
-  const needed = levels.filter(({ isSpare }) => !isSpare);
+  const [richest, ...poorer] = levels.filter(({ isSpare }) => !isSpare);
+  const at = (level: Level, isTight: boolean) => zooms.map((zoom) => ({ zoom, isTight, level }));
   return [
-    ...levels.filter(({ isSpare }) => isSpare).map(at(largest, false)),
-    ...[2, 1.5, 1.25, 1.12, 1].flatMap((zoom) => (zoom <= largest ? needed.slice(0, 1).map(at(zoom, false)) : [])),
-    ...needed.map(at(1, true)),
+    ...(isNarrow
+      ? []
+      : levels.filter(({ isSpare }) => isSpare).map((level) => ({ zoom: largest, isTight: false, level }))),
+    ...(richest ? [...(isNarrow ? [] : at(richest, false)), ...at(richest, true)] : []),
+    ...poorer.flatMap((level) => at(level, true).slice(-2)),
   ];
 }
 
@@ -94,12 +92,11 @@ function withNotes(scene: ClusterScene, context: Context, size: Size, layout: La
     paragraph(scene.attention.caption, 'mono', { most: size.width, tone: 'working', looks: 'strong' }, 0.5),
   );
   const above = caption.height > 0 ? caption.height + gap : 0;
-  const picture = (height: number) =>
-    within(stack([caption, layout(context, { ...size, height: height - above })], gap), {
-      ...size,
-      height: Number.isFinite(height) ? height : 0,
-    });
-  const [whole, left] = withNotesBeside(context, picture(size.height), notes);
+  const pictureIn = (height: number) => stack([caption, layout(context, { ...size, height: height - above })], gap);
+  const filled = (piece: Piece) => within(piece, { ...size, height: Number.isFinite(size.height) ? size.height : 0 });
+  const picture = pictureIn(size.height);
+  if (notes.length === 0 || picture.width > size.width || picture.height > size.height) return filled(picture);
+  const [whole, left] = withNotesBeside(context, filled(picture), notes);
   if (left.length === 0) return whole;
   const things = thingsOf(scene);
   const nameOf = ({ at }: Note) => things.find(({ key }) => key === at)?.name;
@@ -109,7 +106,9 @@ function withNotes(scene: ClusterScene, context: Context, size: Size, layout: La
       size.width,
       [gap, 4],
     );
+  const height = size.height - below(left).height - gap;
+  const lower = within(picture.height <= height ? picture : pictureIn(height), { width: size.width });
   const beside = notes.filter((note) => !left.includes(note));
-  const [upper, displaced] = withNotesBeside(context, picture(size.height - below(left).height - gap), beside);
-  return stack([upper, below([...displaced, ...left])], gap);
+  const [upper, displaced] = withNotesBeside(context, lower, beside);
+  return filled(stack([upper, below([...displaced, ...left])], gap));
 }

@@ -14,7 +14,9 @@ const widestBeside = 210;
 export function notePiece({ scene }: Context, note: Note, most: number, subject = ''): Piece {
   const { at, health, moment, text, was } = note;
   const isSentence = moment === 'fact' || moment === 'beat';
-  const said = [signOfNote(note), subject && !isSentence ? `${subject}:` : '', text].filter(Boolean).join(' ');
+  const said = [signOfNote(note), subject && !isSentence && !text.includes(subject) ? `${subject}:` : '', text]
+    .filter(Boolean)
+    .join(' ');
   const inner = most - 20;
   const lines = paragraph(
     said,

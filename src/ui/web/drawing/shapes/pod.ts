@@ -53,8 +53,8 @@ export function podPiece(context: Context, pod: Pod, { isListed = false, showsGr
     ? stack(
         [
           text(names, 'code', { looks: 'strong name' }),
+          detailsPiece(context, withoutRepetition(context, pod, showsGroup), most, alignment),
           wordPiece(context, pod, most, alignment),
-          detailsPiece(context, pod, most, alignment),
         ],
         3,
         alignment,
@@ -75,6 +75,14 @@ export function podPiece(context: Context, pod: Pod, { isListed = false, showsGr
   const outline = outlineOf(context, pod, 'pod', `${lifecycle} ${hueOf(revision)}`, wholeName);
   // Signs are too close together for a finger.
   return enclosed(whole, { ...outline, tile, action: hasName ? outline.action : undefined });
+}
+
+/** The only container of a workload's pod says nothing new, unless containers are the subject. */
+function withoutRepetition({ scene }: Context, pod: Pod, standsAlone: boolean): Pod {
+  const others = pod.details.filter(({ kind }) => kind !== 'container');
+  const isRepeated =
+    !standsAlone && pod.details.length - others.length === 1 && !scene.askedDetails.includes('container');
+  return isRepeated ? { ...pod, details: others } : pod;
 }
 
 /** The hexagon has two lines: the revision or the sign, and the name. */

@@ -29,15 +29,20 @@ export function visitorPiece(context: Context, visitor: Visitor, width = context
   const { answer, name, request, visits, word } = visitor;
   const margin = context.isTight ? 7 : 11;
   const most = width - 2 * margin;
-  const address = text(request.replace(/^http:\/\/|\/$/g, ''), 'code', { most });
   const who = text(name, 'code', { looks: 'quiet name', most });
+  const whole = text(request, 'code');
+  const address =
+    who.width + 8 + whole.width <= most ? whole : text(request.replace(/^http:\/\/|\/$/g, ''), 'code', { most });
   const bar = flow([who, address], most, [8, 0], 0);
   const controls = controlsPiece(context, visitor);
   const room = most - (controls.width > 0 ? controls.width + 6 : 0);
   const looks = hueOf(visits.findLast(({ outcome }) => outcome !== 'silent')?.revision);
   const page = isTrouble(visitor)
     ? paragraph(stateWords(visitor), 'title', { most: room, tone: visitor.health }, 0)
-    : text(answer || word, answer.length <= 14 && !context.isTight ? 'large' : 'title', { most: room, looks });
+    : text(answer || word || '…', answer.length <= 14 && !context.isTight ? 'large' : 'title', {
+        most: room,
+        looks: answer || word ? looks : 'quiet',
+      });
   const body = stack(
     [within(apart(page, controls, most, 6), { height: context.isTight ? 18 : 26 }, 0), stripPiece(visits, most)],
     3,
@@ -45,8 +50,8 @@ export function visitorPiece(context: Context, visitor: Visitor, width = context
   );
   const line = onChip(space(width, 1), 'rule');
   const down = context.isTight ? 3 : 6;
-  const whole = stack([padded(bar, margin, down), line, padded(body, margin, down, down + 3)], 0, 0);
-  return enclosed(whole, outlineOf(context, visitor, 'window'));
+  const window = stack([padded(bar, margin, down), line, padded(body, margin, down, down + 3)], 0, 0);
+  return enclosed(window, outlineOf(context, visitor, 'window'));
 }
 
 /** A cell has the number of its revision or a sign, so that its colour is not needed. */

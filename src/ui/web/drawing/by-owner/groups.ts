@@ -1,0 +1,56 @@
+/** The groups of a scene stand side by side or in rows, each inside its namespace or release. */
+import type { Group, Tier } from '../../../pictures/scene/cluster-scene.ts';
+import type { Size } from '../../frame/drawing.ts';
+import { boxPiece, marginOf } from '../shapes/card.ts';
+import type { Context } from '../shapes/context.ts';
+import { flow, loose, nothing, type Piece, stack, text } from '../shapes/piece.ts';
+import { drawingWords } from '../shapes/words.ts';
+import { applicationPiece } from './application.ts';
+import { formsOf, type OwnerContext } from './form.ts';
+
+const mostColumns = 3;
+
+/** @returns the first arrangement that fits, or else the last one */
+export function groupsPiece(context: Context, groups: readonly Group[], room: Size): Piece {
+  let piece = nothing;
+  for (const shown of context.level.pods === 'counts' ? everFewer(groups) : [groups])
+    for (const form of formsOf(context))
+      for (let columns = 1; columns <= Math.min(shown.length, mostColumns); columns++) {
+        piece = inColumns({ ...context, form }, shown, columns, room.width);
+        const left = tiersIn(groups) - tiersIn(shown);
+        const more = left > 0 ? text(drawingWords[context.scene.language].more(left), 'text') : nothing;
+        piece = stack([piece, loose('more tiers', more)], 2);
+        if (piece.width <= room.width && piece.height <= room.height) return piece;
+      }
+  return piece;
+}
+
+function tiersIn(groups: readonly Group[]): number {
+  return groups.flatMap(({ tiers }) => tiers).length;
+}
+
+/** The least important groups go first. The last one loses what its pods use, then its visitors, and then its last tiers. */
+function everFewer(groups: readonly Group[]): (readonly Group[])[] {
+  const [first] = groups;
+  if (!first) return [];
+  const hasPods = ({ owners, pods }: Tier) => owners.length + pods.total > 0;
+  const tiers = first.tiers.map((tier) =>
+    hasPods(tier) ? { ...tier, sources: [], chains: [], wall: undefined } : tier,
+  );
+  return [
+    ...groups.map((_, dropped) => groups.slice(0, groups.length - dropped)),
+    [{ ...first, tiers }],
+    ...tiers.map((_, dropped) => [{ visitors: [], entrance: [], tiers: tiers.slice(0, tiers.length - dropped) }]),
+  ];
+}
+
+function inColumns(context: OwnerContext, groups: readonly Group[], columns: number, most: number): Piece {
+  const gap = context.isTight ? 10 : 22;
+  const width = Math.floor((most - (columns - 1) * gap) / columns);
+  const pieces = groups.map((group) => {
+    const { frame } = group;
+    const own = applicationPiece(context, group, width - (frame ? 2 * marginOf(context) : 0), groups.length === 1);
+    return frame ? boxPiece(context, frame, own) : own;
+  });
+  return flow(pieces, most, [gap, gap]);
+}
