@@ -6,12 +6,15 @@ import { tallyPiece, visitorPiece } from '../shapes/visitor.ts';
 import type { OwnerContext } from './form.ts';
 import { type TierPiece, tierPiece } from './tier.ts';
 
+/** Its name and its address then share a line. */
+const lowVisitorWidth = 230;
+
 /** @param isAlone  the scene has no other group */
 export function applicationPiece(context: OwnerContext, group: Group, width: number, isAlone: boolean): Piece {
   const { isTight } = context;
   const gap = isTight ? 20 : 36;
   const visitors = stack(
-    group.visitors.map((visitor) => visitorPiece(context, visitor)),
+    group.visitors.map((visitor) => visitorPiece(context, visitor, context.form.isDown ? lowVisitorWidth : undefined)),
     6,
   );
   const start = row([visitors, ...group.entrance.map((thing) => cardPiece(context, thing))], gap);
@@ -21,7 +24,7 @@ export function applicationPiece(context: OwnerContext, group: Group, width: num
       gap / 2,
     ),
   );
-  if (context.form.isDown) return stack([start, downwards(context, group, services, width)], 12, 0);
+  if (context.form.isDown) return stack([start, downwards(context, group, services, width)], 8, 0);
   const tiers = tiersOf(context, group, width, gap, isAlone && group.entrance.length === 0);
   const [first] = group.visitors;
   const tally = first && !isTight ? loose(`tally ${first.key}`, tallyPiece(context, first.visits)) : nothing;
@@ -39,7 +42,7 @@ function downwards(context: OwnerContext, { tiers }: Group, services: readonly P
   const rows = tiers.map((tier, index) =>
     row([within(services[index] ?? nothing, { width }), tierPiece(context, tier, most - width - gap, false)], gap),
   );
-  return stack(rows, 12, 0);
+  return stack(rows, 10, 0);
 }
 
 /** Each tier gets the width that it needs for one row of pods, or else an equal share of what the others leave. */

@@ -17,6 +17,6 @@ export function formsOf({ isTight, level }: Context): Form[] {
   const across = (owners: Form['owners']) => ({ owners, isDown: false });
   const down: Form = { owners: 'lines', isDown: true };
   if (level.pods !== 'names') return [across('lines'), down];
-  if (level.isSpare) return [across('nested')];
-  return [across('nested'), across('boxes'), ...(isTight && level.details.length === 0 ? [down] : [])];
+  if (!isTight) return [across('nested')];
+  return [across('nested'), across('boxes'), ...(level.details.length === 0 ? [down] : [])];
 }

@@ -5,7 +5,7 @@ import { boxPiece, marginOf, titlePiece } from '../shapes/card.ts';
 import { type Context, hueOf, outlineOf } from '../shapes/context.ts';
 import { controlsPiece } from '../shapes/controls.ts';
 import { detailsPiece } from '../shapes/details.ts';
-import { enclosed, nothing, type Piece, padded, paragraph, row, stack, text, within } from '../shapes/piece.ts';
+import { enclosed, type Piece, padded, paragraph, row, stack, text, within } from '../shapes/piece.ts';
 import { podsPiece, roomForPods } from '../shapes/pod.ts';
 import { drawingWords } from '../shapes/words.ts';
 import type { OwnerContext } from './form.ts';
@@ -40,7 +40,7 @@ export function ownerPiece(context: OwnerContext, owner: Owner, room: OwnerRoom)
     : allPods(context, owner, inner);
   const corner = row([countPiece(context, owner), controlsPiece(context, owner)], 14);
   const most = inner.most - corner.width - 12;
-  const title = stack([titlePiece(context, owner, most, 0), detailsPiece(context, owner, most, 0)], 2, 0);
+  const title = stack([titlePiece(context, owner, most, 0), ownDetails(context, owner, most)], 2, 0);
   return boxPiece(context, owner, content, {
     width: room.least,
     isTitleBelow: true,
@@ -89,7 +89,7 @@ function innerOwners(context: Context, owners: readonly Owner[], room: OwnerRoom
 
 /** A ReplicaSet is known by its revision and its image, and a Job by its name. */
 function innerOwner(context: Context, owner: Owner, room: OwnerRoom, height = 0): Piece {
-  const { details, kind, name, revision } = owner;
+  const { kind, name, revision } = owner;
   const { isTight, scene } = context;
   const hue = hueOf(revision);
   const inner = { ...room, most: room.most - 2 * marginOf(context) };
@@ -100,14 +100,8 @@ function innerOwner(context: Context, owner: Owner, room: OwnerRoom, height = 0)
     : isTight
       ? `#${revision.number}`
       : `· ${drawingWords[scene.language].revision(revision.number)}`;
-  const image = isTight ? '' : (details.find((detail) => detail.kind === 'container')?.value ?? '');
-  const others = { ...owner, details: details.filter((detail) => detail.kind !== 'container') };
   const title = stack(
-    [
-      paragraph(`${kind} ${which}`, 'text', { most, looks: 'name' }, 0),
-      text(image, 'mono', { most: Math.max(most, 160), looks: `strong ${hue}` }),
-      detailsPiece(context, others, most, 0),
-    ],
+    [paragraph(`${kind} ${which}`, 'text', { most, looks: 'name' }, 0), ownDetails(context, owner, most)],
     1,
     0,
   );
@@ -115,10 +109,23 @@ function innerOwner(context: Context, owner: Owner, room: OwnerRoom, height = 0)
   return boxPiece(context, owner, allPods(context, owner, inner), options);
 }
 
+/** Of its containers, a workload shows the images. */
+function ownDetails(context: Context, owner: Owner, most: number): Piece {
+  const isShown = !context.isTight || context.level.details.includes('container');
+  const images = owner.details.filter(({ kind }) => isShown && kind === 'container').slice(0, 2);
+  const others = { ...owner, details: owner.details.filter(({ kind }) => kind !== 'container') };
+  const options = { most: Math.max(most, 160), looks: `strong ${hueOf(owner.revision) || 'quiet'}` };
+  return stack(
+    [...images.map(({ value }) => text(value, 'mono', options)), detailsPiece(context, others, most, 0)],
+    1,
+    0,
+  );
+}
+
 /** `2/3`, or `3 → 2`. */
 function countPiece({ isTight }: Context, owner: Owner): Piece {
   const { health, revision, word } = owner;
-  if (word === '') return nothing;
+  if (word === '' || owner.isMissing) return text(word, 'text');
   const font = isTight || word.length > 8 ? 'title' : 'medium';
   if (isFault(owner)) return paragraph(stateWords(owner), font, { most: 170, tone: health }, 1);
   return paragraph(word, font, { most: 170, looks: hueOf(revision) }, 1);

@@ -37,7 +37,8 @@ function emphasisOf({ scene: { attention, notes } }: Context, thing: Thing): str
   const { changed, named, picked, read, solid } = attention;
   const { key } = thing;
   const moments = notes.filter(({ at }) => at === key).map(({ moment }) => moment);
-  const isPassedOver = picked.length > 0 && thing.shape === 'pod' && !read.includes(key);
+  const lacks = (pair: string) => !thing.details.some(({ name, value }) => `${name}=${value}` === pair);
+  const isPassedOver = thing.shape === 'pod' && !read.includes(key) && picked.some(lacks);
   const isBackdrop = solid !== undefined && !solid.includes(key) && !isTrouble(thing);
   const emphasis = {
     missing: thing.isMissing,

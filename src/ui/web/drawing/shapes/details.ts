@@ -105,8 +105,8 @@ function detailPiece(context: Context, detail: Detail, { alignment, isFirstOfKin
 
 function tagPiece({ scene }: Context, { health = 'unrevealed', kind, name, value }: Detail): Piece {
   const pair = value === '' ? name : `${name}=${value}`;
-  const isPicked = kind === 'label' && scene.attention.picked.includes(pair);
-  const sign = isPicked ? '✓ ' : isTrouble({ health }) ? `${glyphs[health]} ` : '';
+  const isPicked = scene.attention.picked.includes(pair);
+  const sign = isPicked && kind === 'label' ? '✓ ' : isTrouble({ health }) ? `${glyphs[health]} ` : '';
   const label = text(sign + pair, 'code');
   // The point of the tag is on its left.
   const size = { width: label.width + 17, height: 18 };

@@ -44,15 +44,22 @@ export function fitScene(
     const piece = withNotes(scene, context, size, layout, notes);
     return { context, piece, zoom, fits: piece.width <= size.width && piece.height <= size.height };
   };
-  // Only the first note is worth a poorer level.
+  // Only the first note is worth a poorer level, and not even that one if it only says what the things show.
   const first = scene.notes.slice(0, 1);
+  const needed = first.filter(({ moment }) => moment !== 'symptom' && moment !== 'fact');
+  const notesAt = ({ isTight, level }: Choice) =>
+    level.pods === 'counts' ? [needed] : [scene.notes, first, isTight ? needed : first].filter(isShorter);
   for (const choice of choices)
-    for (const notes of scene.notes.length > 1 ? [scene.notes, first] : [first]) {
+    for (const notes of notesAt(choice)) {
       const fitted = attempt(choice, notes);
       if (fitted.fits) return fitted;
     }
-  const [withNote, without] = [attempt(poorest, first), attempt(poorest, [])];
+  const [withNote, without] = [attempt(poorest, needed), attempt(poorest, [])];
   return withNote.fits || !without.fits ? withNote : without;
+}
+
+function isShorter(notes: readonly Note[], index: number, all: readonly (readonly Note[])[]): boolean {
+  return notes.length < (all[index - 1]?.length ?? Infinity);
 }
 
 export interface Choice extends Pick<Context, 'isTight' | 'level'> {
@@ -70,7 +77,7 @@ function choicesOf(scene: ClusterScene, { height = usualRoom.height, width }: Dr
   const isNarrow = width < narrowBelow;
   // Without the boxes of workloads and nodes, less room is needed.
   const boost = thingsOf(scene).some(({ shape }) => shape === 'owner' || shape === 'node') ? 1 : 1.15;
-  const share = isNarrow ? 1.15 : boost * Math.min(width / usualRoom.width, height / usualRoom.height);
+  const share = boost * (isNarrow ? 1 : Math.min(width / usualRoom.width, height / usualRoom.height));
   const largest = Math.max(1, Math.floor(20 * share) / 20);
   const zooms = [...new Set([1, 0.88, 0.77, 0].map((factor) => Math.max(1, largest * factor)))];
   const levels = levelsOf(scene);

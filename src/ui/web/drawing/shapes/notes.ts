@@ -54,7 +54,7 @@ export function withNotesBeside(context: Context, picture: Piece, notes: readonl
   return [placed(picture, parts), left];
 }
 
-function placesAround({ height, width, x, y }: Shape, size: Size): Rectangle[] {
+function placesAround({ height, kind, width, x, y }: Shape, size: Size): Rectangle[] {
   const [middleX, middleY] = [x + (width - size.width) / 2, y + (height - size.height) / 2];
   const corners = [
     [x + width + gap, middleY],
@@ -62,7 +62,10 @@ function placesAround({ height, width, x, y }: Shape, size: Size): Rectangle[] {
     [x - gap - size.width, middleY],
     [middleX, y - gap - size.height],
   ] as const;
-  return corners.map(([left, top]) => ({ x: left, y: top, width: size.width, height: size.height }));
+  // Wires reach pods from above.
+  return corners
+    .slice(0, kind === 'pod' || kind === 'box' ? 3 : 4)
+    .map(([left, top]) => ({ x: left, y: top, width: size.width, height: size.height }));
 }
 
 /** A note may lie inside a box or outside it, but not on its line. */

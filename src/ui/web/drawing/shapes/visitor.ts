@@ -1,7 +1,7 @@
 /** The visitor is a small browser window: its address, the page that it got, and a strip of its latest requests. */
 
 import { isTrouble, type Visit, type Visitor } from '../../../pictures/facts/thing.ts';
-import { stateWords } from '../../frame/drawing.ts';
+import { stateWords, widthOf } from '../../frame/drawing.ts';
 import { type Context, hueOf, outlineOf } from './context.ts';
 import { controlsPiece } from './controls.ts';
 import {
@@ -37,9 +37,10 @@ export function visitorPiece(context: Context, visitor: Visitor, width = context
   const controls = controlsPiece(context, visitor);
   const room = most - (controls.width > 0 ? controls.width + 6 : 0);
   const looks = hueOf(visits.findLast(({ outcome }) => outcome !== 'silent')?.revision);
+  const fonts = context.isTight ? (['title'] as const) : (['large', 'title'] as const);
   const page = isTrouble(visitor)
     ? paragraph(stateWords(visitor), 'title', { most: room, tone: visitor.health }, 0)
-    : text(answer || word || '…', answer.length <= 14 && !context.isTight ? 'large' : 'title', {
+    : text(answer || word || '…', fonts.find((font) => widthOf(answer || word, font) <= room) ?? 'text', {
         most: room,
         looks: answer || word ? looks : 'quiet',
       });
