@@ -173,6 +173,17 @@ export async function serveFiles(read: (path: string) => string | Buffer) {
   return { address: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, server, stop };
 }
 
+/** The size on the screen of the smallest print of the picture, which may be enlarged or scaled down. */
+export const smallestPrint = ({ page }: Visitor) =>
+  page.evaluate<number>(`(() => {
+    const picture = document.querySelector('.sc-room > svg, .cu-room > div');
+    const scale = picture.getScreenCTM?.().a ?? picture.getBoundingClientRect().width / picture.offsetWidth;
+    const sizes = [...picture.querySelectorAll('*')]
+      .filter((each) => each.getBoundingClientRect().width > 0 && [...each.childNodes].some(({ data }) => data?.trim()))
+      .map((each) => parseFloat(getComputedStyle(each).fontSize) * scale);
+    return Math.round(10 * Math.min(...sizes.filter((size) => size > 0))) / 10;
+  })()`);
+
 export const welcome = 'cluster runs in this tab';
 
 export const isMoving = ({ page }: Visitor) => page.locator('.flight').first().waitFor({ state: 'attached' });

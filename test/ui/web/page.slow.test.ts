@@ -180,7 +180,7 @@ inBrowser(
 
 inBrowser('the sandbox breaks a machine from its menu, goes back in time, and saves a moment', async () => {
   const learner = await visit(`${await serveWeb()}#view=sandbox`, phone);
-  const machine = (name: string) => learner.page.locator('.sc-holder', { hasText: name });
+  const machine = (name: string) => learner.page.locator(`.drawing [data-key="node/default/${name}"]`);
   await machine('node-3').waitFor();
   await learner.taps('Break something');
   await learner.taps('a machine loses power');
@@ -494,7 +494,7 @@ inBrowser('a low embed loads when it comes into sight, opens at its step, and st
   expect(await frame.evaluate('getComputedStyle(document.body).colorScheme')).toBe('dark');
   expect(page.workers()).toEqual([]);
   await page.locator('iframe').scrollIntoViewIfNeeded();
-  await reader.sees('3 of 3 Ready');
+  await reader.sees('3/3');
   await frame.locator('.pc-step').last().click();
   await reader.sees(/--replicas=4\s+deployment.apps\/web scaled/);
   await page.locator('input:focus').waitFor();

@@ -1,7 +1,7 @@
 /** Lessons on a low phone in Spanish, whose texts are the longest, in a real Chromium. */
 
 import { expect } from 'vitest';
-import { inBrowser, phone, serveWeb, sharedBrowser, type Visitor } from './browser.ts';
+import { inBrowser, phone, serveWeb, sharedBrowser, smallestPrint, type Visitor } from './browser.ts';
 
 const visit = sharedBrowser();
 const width = 390;
@@ -52,6 +52,14 @@ inBrowser('a replay has one row of buttons, and no label, note or flag is cut', 
   expect(await page.evaluate(linesOfFlag)).toBe(1);
 });
 
+for (const link of ['scheduler&step=2', 'pod-network'])
+  inBrowser(`beside a question, the close-up of ${link} drops details and keeps its print`, async () => {
+    const learner = await open(link);
+    await learner.page.setViewportSize({ width, height: 664 });
+    await learner.page.locator('.work[data-asking] .cu-room').waitFor();
+    await expect.poll(() => smallestPrint(learner)).toBeGreaterThanOrEqual(11);
+  });
+
 inBrowser('an option stays in its place when it is chosen', async () => {
   const learner = await open('must-specify');
   const option = learner.page.locator('.option').last();
@@ -63,7 +71,7 @@ inBrowser('an option stays in its place when it is chosen', async () => {
   expect(await boxOf(learner, '.pane')).toEqual(before);
 });
 
-inBrowser('a path leaves room for the task, and the first page then begins with the way back to it', async () => {
+inBrowser('a scene leaves room for the task, and the first page then begins with the way back to it', async () => {
   const learner = await open('absent-guard');
   await learner.taps('Ejecutar: kubectl get deployment web');
   await learner.taps('Ejecutar: kubectl get pods');

@@ -1,4 +1,4 @@
-/** The panorama, on the first page and as the machines of the sandbox, in a real Chromium. */
+/** The arrangement by node, on the first page and in the sandbox, in a real Chromium. */
 
 import { expect } from 'vitest';
 import { VARIATION } from '../../support/sweep.ts';
@@ -59,21 +59,20 @@ inBrowser(
     const { page } = visitor;
     await visitor.isInLesson();
     await visitor.enters('kubectl run zero --image=nginx:1.27');
-    await page.getByRole('button', { name: 'Show the machines' }).click();
-    await page.locator('.drawing .owner', { hasText: 'zero' }).waitFor();
+    await page.locator('.drawing .pod', { hasText: 'zero' }).waitFor();
     // A pod that a frame has shown at the scheduler glides by a transition. Any other is animated from there.
     await page.evaluate(`const { animate } = Element.prototype;
     window.arrivals = new Set();
-    const note = (shape) => shape.matches('.pod.starting') && arrivals.add(shape.querySelector('title').textContent.split(' ')[1]);
+    const note = (shape) => shape.matches('.pod.starting') && arrivals.add(shape.dataset.key.split('/').at(-1));
     document.addEventListener('transitionrun', ({ propertyName, target }) => propertyName === 'transform' && note(target));
     Element.prototype.animate = function (...given) { note(this); return animate.apply(this, given); };`);
     // Its image does not exist, so it stays at the start however late the next frame is drawn.
     await visitor.enters('kubectl run first --image=no-such-image');
-    await page.getByRole('button', { name: /^pod first (Err|Image)/ }).waitFor();
+    await page.getByRole('button', { name: /^(Pod )?first (Err|Image)/ }).waitFor();
     await expect.poll(() => page.evaluate('arrivals.has("first")')).toBe(true);
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await visitor.enters('kubectl run second --image=no-such-image');
-    await page.getByRole('button', { name: /^pod second (Err|Image)/ }).waitFor();
+    await page.getByRole('button', { name: /^(Pod )?second (Err|Image)/ }).waitFor();
     expect(await page.evaluate('arrivals.has("second")')).toBe(false);
   },
 );

@@ -1,25 +1,16 @@
-/** The path and the machines, in a real Chromium. */
+/** The two arrangements of the scene, in a real Chromium. */
 
 import { expect } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
 import { draftOf } from '../../../src/lessons/incidents/draft.ts';
-import { inBrowser, phone, serveWeb, sharedBrowser, type Visitor } from './browser.ts';
+import { inBrowser, phone, serveWeb, sharedBrowser, smallestPrint, type Visitor } from './browser.ts';
 
 const visit = sharedBrowser();
-
-/** The size on the screen of the smallest print of the scene, also inside a drawing that is scaled. */
-const smallestPrint = ({ page }: Visitor) =>
-  page.evaluate<number>(`Math.min(...[...document.querySelectorAll('.sc-scene *')]
-    .filter((each) => each.getBoundingClientRect().width > 0 && [...each.childNodes].some(({ data }) => data?.trim()))
-    .map((each) => parseFloat(getComputedStyle(each).fontSize) * (each.getScreenCTM?.().a ?? 1)))`);
 
 const isWhole = ({ page }: Visitor, selector: string) =>
   page.evaluate<boolean>(`(({ scrollHeight, scrollWidth, clientHeight, clientWidth }) =>
     scrollHeight <= clientHeight + 1 && scrollWidth <= clientWidth + 1)(document.querySelector('${selector}'))`);
-
-const pathsOf = ({ page }: Visitor, selector: string) =>
-  page.evaluate<string[]>(`[...document.querySelectorAll('${selector}')].map((path) => path.getAttribute('d'))`);
 
 /** A link names only a seed, whose incident changes with the catalogue. */
 function seedOf(system: string, cause: string): number {
@@ -32,29 +23,21 @@ function seedOf(system: string, cause: string): number {
 }
 
 inBrowser(
-  "an incident's path names the owner of a failing pod, moves dots only on its wires, and runs downwards on a phone",
+  "an incident's scene gives no cause away, stands still with reduced motion, and fits a phone",
   async () => {
     const learner = await visit(`${await serveWeb()}#incident=${seedOf('shop', 'pull-never')}&level=1`);
     const { page } = learner;
-    const failing = page.getByRole('button', { name: /^api\s?-…-\w{5} ErrImageNeverPull$/ });
+    const failing = page.getByRole('button', { name: /api-\w{5} ErrImageNeverPull$/ }).first();
     await failing.waitFor();
-    expect(await smallestPrint(learner)).toBeGreaterThanOrEqual(12);
-    expect(await page.locator('.sc-cause, .sc-broken').count()).toBe(0);
-
-    await page.locator('.sc-dot').first().waitFor({ state: 'attached' });
-    expect(await pathsOf(learner, '.sc-wire > path')).toEqual(
-      expect.arrayContaining(await pathsOf(learner, '.sc-dot')),
-    );
+    expect(await smallestPrint(learner)).toBeGreaterThanOrEqual(11);
+    expect(await page.locator('.drawing .cause').count()).toBe(0);
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    expect(await page.evaluate('document.getAnimations().length')).toBe(0);
+    await expect.poll(() => page.evaluate('document.getAnimations().length')).toBe(0);
 
     await page.setViewportSize({ width: 390, height: 844 });
-    await page.locator('.sc-scene[data-form="down"]').waitFor();
-    expect(await page.locator('.sc-tier strong').allInnerTexts()).toEqual(
-      ['shop', 'web', 'web', 'api', 'api', 'db', 'db'].map((name) => expect.stringContaining(name)),
-    );
-    expect(await smallestPrint(learner)).toBeGreaterThanOrEqual(12);
-    expect(await isWhole(learner, '.sc-scene')).toBe(true);
+    await expect.poll(() => isWhole(learner, '.sc-room')).toBe(true);
+    expect(await page.locator('.drawing .a-service .name').allTextContents()).toEqual(['web', 'api', 'db']);
+    expect(await smallestPrint(learner)).toBeGreaterThanOrEqual(11);
 
     await page.setViewportSize({ width: 1366, height: 660 });
     await learner.enters('echo $((6 * 7))');
@@ -68,26 +51,22 @@ inBrowser(
   300_000,
 );
 
-inBrowser(
-  'the machines leave the commands of a step whole on a phone, and are the panorama in a wide window',
-  async () => {
-    const learner = await visit(`${await serveWeb()}#lesson=two-of-eight`, phone);
-    const { page } = learner;
-    await learner.isInLesson();
-    await learner.sees('3 Pending');
-    await page.locator('.command').first().tap();
-    await page.locator('.command[data-ran]').waitFor();
-    await learner.sees('UP-TO-DATE');
-    expect(await smallestPrint(learner)).toBeGreaterThanOrEqual(12);
-    const [reading, command] = await Promise.all(
-      ['.reading', '.command'].map((part) => page.locator(part).last().boundingBox()),
-    );
-    expect(command!.y + command!.height).toBeLessThanOrEqual(reading!.y + reading!.height);
+inBrowser('on a phone, the scene keeps its room after a command, and a pod glides when `map` moves it', async () => {
+  const learner = await visit(`${await serveWeb()}#lesson=rolling-update`, {
+    ...phone,
+    viewport: { width: 390, height: 664 },
+  });
+  const { page } = learner;
+  await page.locator('.pod.ready').first().waitFor();
+  const room = await page.locator('.sc-room').boundingBox();
+  await learner.taps('Run: kubectl exec');
+  await page.locator('.command[data-ran]').waitFor();
+  expect(await page.locator('.sc-room').boundingBox()).toEqual(room);
+  expect(await smallestPrint(learner)).toBeGreaterThanOrEqual(11);
 
-    await page.setViewportSize({ width: 1280, height: 800 });
-    await page.locator('.sc-panorama .owner', { hasText: 'cart' }).first().waitFor();
-    expect(await smallestPrint(learner)).toBeGreaterThanOrEqual(11.99);
-    await page.locator('.term', { hasText: 'namespace' }).tap();
-    await learner.sees('A part of the cluster with its own names');
-  },
-);
+  await page.setViewportSize({ width: 1440, height: 900 });
+  const pod = await page.locator('.pod.ready').first().elementHandle();
+  await page.locator('.sc-link').tap();
+  await page.locator('.drawing .a-node').first().waitFor();
+  expect(await pod?.evaluate((shape) => shape.isConnected)).toBe(true);
+});

@@ -224,7 +224,7 @@ async function watchPodsStart(tab: Tab): Promise<{ rate: number; longTasks: numb
       : resolve({ rate: 1000 * frames / (now - start), longTasks: tasks.length - before });
     requestAnimationFrame(count);
   })`);
-  await tab.evaluate(`sees('.figure', '50 of 50 Ready')`);
+  await tab.evaluate(`sees('.figure', '50/50')`);
   return measured;
 }
 

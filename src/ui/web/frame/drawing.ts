@@ -127,7 +127,11 @@ export function widthOf(text: string, font: Font): number {
 export function fitted(width: number, font: Font, ...texts: readonly string[]): string {
   const plain = texts.map(neutraliseLine);
   const whole = plain.find((text) => widthOf(text, font) <= width);
-  return whole ?? clip(plain.at(-1) ?? '', Math.max(1, Math.floor(width / letterWidths[font])));
+  if (whole !== undefined) return whole;
+  let line = plain.at(-1) ?? '';
+  for (let letters = Math.floor(width / letterWidths[font]); letters > 0 && widthOf(line, font) > width; letters--)
+    line = clip(line, letters);
+  return line;
 }
 
 /** A state always has a sign, so that colour is not needed to read it. */

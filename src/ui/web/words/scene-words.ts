@@ -4,8 +4,6 @@ import { sceneWordsIn } from '../../pictures/scene/spoken-words.ts';
 
 const english = {
   ...sceneWordsIn.en,
-  ready: (ready: string, wanted: string, failing: number) =>
-    failing > 0 ? `${ready} Ready, ${failing} failing` : `${ready} of ${wanted} Ready`,
   answered: (count: number) => `${count} answered`,
   slow: (count: number) => `${count} slow`,
   lost: (count: number) => `${count} lost`,
@@ -20,8 +18,6 @@ const english = {
 
 const spanish: typeof english = {
   ...sceneWordsIn.es,
-  ready: (ready, wanted, failing) =>
-    failing > 0 ? `${ready} Ready, ${counted(failing, 'falla', 'fallan')}` : `${ready} de ${wanted} Ready`,
   answered: (count) => counted(count, 'respondida'),
   slow: (count) => counted(count, 'lenta'),
   lost: (count) => counted(count, 'perdida'),

@@ -1,23 +1,18 @@
 /** The words that a drawing adds to its scene. */
-import { type Bilingual, counted } from '../../../../sim/lib/language.ts';
+import type { Bilingual } from '../../../../sim/lib/language.ts';
+import { pageSceneWords } from '../../words/scene-words.ts';
 
 const english = {
+  ...pageSceneWords.en,
   picks: 'picks',
   revision: (number: number) => `revision ${number}`,
-  answered: (count: number) => `${count} answered`,
-  slow: (count: number) => `${count} slow`,
-  lost: (count: number) => `${count} lost`,
-  was: (cause: string) => `was: ${cause}`,
   more: (count: number) => `+${count} more`,
 };
 
 const spanish: typeof english = {
+  ...pageSceneWords.es,
   picks: 'elige',
   revision: (number) => `revisión ${number}`,
-  answered: (count) => counted(count, 'respondida'),
-  slow: (count) => counted(count, 'lenta'),
-  lost: (count) => counted(count, 'perdida'),
-  was: (cause) => `antes: ${cause}`,
   more: (count) => `+${count} más`,
 };
 

@@ -1,0 +1,108 @@
+/** The page's layout of the arrangement by owner, on plain scenes. */
+import { describe, expect, it } from 'vitest';
+import type { PictureControl } from '../../../../src/ui/pictures/controls/control.ts';
+import { type ByOwnerScene, noAttention, thingsOf } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
+import { drawByOwner } from '../../../../src/ui/web/drawing/by-owner/draw-by-owner.ts';
+import type { Drawing, Rectangle } from '../../../../src/ui/web/frame/drawing.ts';
+import { byOwner, detail, group, samples, thing, tier } from '../../pictures/scene/samples.ts';
+
+const rooms = {
+  laptop: { width: 858, height: 541 },
+  phone: { width: 362, height: 233 },
+  'phone with a question': { width: 362, height: 140 },
+};
+
+const textsOf = ({ shapes }: Drawing) => shapes.flatMap(({ labels }) => labels.map(({ text }) => text));
+const overlap = (one: Rectangle, other: Rectangle) =>
+  Math.min(one.x + one.width, other.x + other.width) - Math.max(one.x, other.x) > 0.5 &&
+  Math.min(one.y + one.height, other.y + other.height) - Math.max(one.y, other.y) > 0.5;
+const podsOf = (scene: ByOwnerScene) => thingsOf(scene).filter(({ shape }) => shape === 'pod');
+
+describe.each(Object.entries(rooms))('in the room of a %s', (_, room) => {
+  it.each(Object.entries(samples))('%s fits without being scaled down, and no two shapes collide', (_, scene) => {
+    const { height, shapes, width, zoom = 0 } = drawByOwner(scene, room);
+    expect(zoom).toBeGreaterThanOrEqual(1);
+    expect([width * zoom <= room.width, height * zoom <= room.height]).toEqual([true, true]);
+    expect(new Set(shapes.map(({ key }) => key)).size).toBe(shapes.length);
+    // A workload that is drawn as one line has its pods inside it, and a sign lies on its wire.
+    const solid = shapes.filter(
+      ({ key, kind, looks }) => !(kind === 'card' && looks.includes('a-owner')) && !/^(use|traffic) /.test(key),
+    );
+    const collisions = solid.flatMap((one, at) =>
+      solid.slice(0, at).flatMap((other) => (overlap(one, other) ? `${one.key} on ${other.key}` : [])),
+    );
+    expect(collisions).toEqual([]);
+  });
+});
+
+describe.each([['laptop'], ['phone']] as const)('on a %s', (device) => {
+  const room = rooms[device];
+
+  it('a rollout shows both ReplicaSets, each pod under its own key, and a wire for each link', () => {
+    const scene = samples.rollingUpdate;
+    const drawing = drawByOwner(scene, room);
+    expect(textsOf(drawing).filter((text) => text.startsWith('ReplicaSet'))).toHaveLength(2);
+    expect(drawing.shapes.map(({ key }) => key)).toEqual(expect.arrayContaining(podsOf(scene).map(({ key }) => key)));
+    expect(drawing.wires.filter(({ kind }) => kind === 'request')).toHaveLength(scene.links.length);
+  });
+
+  it('a selector ticks the labels that it has matched, and lights only the pods that have them all', () => {
+    const drawing = drawByOwner(samples.labels, room);
+    expect(textsOf(drawing)).toEqual(expect.arrayContaining(['✓ app=web', '✓ env=prod', 'env=test']));
+    const lit = drawing.shapes.filter(({ looks }) => looks.split(' ').includes('read'));
+    expect(lit.map(({ key }) => key)).toEqual(samples.labels.attention.read);
+  });
+
+  it('a value is drawn in its ConfigMap, and an old one in the pod that copied it', () => {
+    const texts = textsOf(drawByOwner(samples.configMap, room)).join('\n');
+    expect(texts).toMatch(/SPECIAL=brownie/);
+    expect(texts).toMatch(/▲ SPECIAL=cheesecake/);
+  });
+
+  it('a cause is said whole, and marks its thing', () => {
+    const [cause] = samples.incident.notes;
+    const { shapes } = drawByOwner(samples.incident, room);
+    const note = shapes.find(({ kind }) => kind === 'note');
+    expect(note?.labels.map(({ text }) => text).join(' ')).toContain(cause?.text);
+    expect(shapes.find(({ key }) => key === cause?.at)?.looks).toContain('cause');
+  });
+});
+
+it('a trip travels along the wires of its way, and a lost one ends with a sign', () => {
+  const scene = samples.rollingUpdate;
+  const [first, second] = scene.links;
+  const trips = [{ key: 'lost', way: [first!.from, first!.to, second!.to], isAnswered: false }];
+  const { flights, wires } = drawByOwner({ ...scene, trips }, rooms.laptop);
+  const paths = wires.filter(({ kind }) => kind === 'request').map(({ path }) => path.slice(1));
+  expect(flights).toMatchObject([{ path: `M${paths[0]}L${paths[1]}`, health: 'broken', lostAt: expect.anything() }]);
+});
+
+it('a control sits on its thing, and a button at the end of its range does nothing', () => {
+  const scene = samples.rollingUpdate;
+  const [deployment] = scene.groups[0]!.tiers[0]!.owners;
+  const more = { label: 'Add a replica', line: 'kubectl scale' };
+  const controls: PictureControl[] = [
+    { kind: 'replicas', at: deployment!.key, name: 'menu', count: 3, fewer: undefined, more },
+  ];
+  const { shapes } = drawByOwner(scene, { ...rooms.laptop, controls });
+  expect(shapes.filter(({ buttons = [] }) => buttons.length > 0)).toMatchObject([
+    {
+      key: deployment!.key,
+      buttons: [{ action: undefined }, { action: { kind: 'touch', key: `more ${deployment!.key}` } }],
+    },
+  ]);
+});
+
+it('a long name, wide letters and control characters stay inside their card', () => {
+  const details = [detail('value', 'GREETING', `\x1b[31m${'歓迎'.repeat(200)}`)];
+  const setting = { ...thing('setting', 'ConfigMap', 'w'.repeat(253)), details };
+  const scene = byOwner([group([tier({ sources: [setting] })])], { askedDetails: ['value'], attention: noAttention });
+  const drawing = drawByOwner(scene, rooms.phone);
+  expect(drawing.width).toBeLessThanOrEqual(rooms.phone.width);
+  expect(textsOf(drawing)).toEqual([
+    'ConfigMap',
+    expect.stringMatching(/^w{5,18}…$/),
+    expect.stringMatching(/^GREETING=.{5,24}… ?$/),
+  ]);
+  expect(textsOf(drawing).join()).not.toContain('\x1b');
+});
