@@ -123,7 +123,17 @@ function otherSenders(subject: Subject): Sender[] {
     const alike = samples.filter((each) => targetsOfWay(world, each).at(-1) === way.at(-1));
     return { from, way, requests: alikeTo(own, alike), rank: isSteady ? Number.MAX_SAFE_INTEGER : sample.at };
   });
-  return senders.sort((a, b) => b.rank - a.rank).map(({ from, requests, way }) => ({ from, way, requests }));
+  return senders
+    .filter((sender) => !isReplaced(world, sender, senders))
+    .sort((a, b) => b.rank - a.rank)
+    .map(({ from, requests, way }) => ({ from, way, requests }));
+}
+
+/** A deleted pod gives way to a sender that has begun after its last request. */
+function isReplaced(world: World, { from, requests }: Sender, others: readonly Sender[]): boolean {
+  const lastUs = requests.at(-1)?.at ?? 0;
+  const isDeleted = from.includes('/') && !objectNamed(world.kernel.state, from);
+  return isDeleted && others.some((other) => (other.requests[0]?.at ?? 0) > lastUs);
 }
 
 function alikeTo(ways: readonly Way[], samples: readonly Way[]): Way[] {

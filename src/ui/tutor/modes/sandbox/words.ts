@@ -9,7 +9,7 @@ const english = {
   title: 'Sandbox',
   about: 'This cluster is yours: create something, or break something with `faults`.',
   closeUps:
-    'See how it works inside: `xray apiserver`, `xray etcd`, `xray scheduler`, `xray controller`, `xray kubelet` or `xray proxy`. The pod network is a tab of `xray node`.',
+    'Look inside: `xray apiserver`, `xray etcd`, `xray scheduler`, `xray controller`, `xray kubelet` or `xray proxy`. The pod network is a tab of `xray node`.',
   faultMenu: 'Break something',
   heal: 'Repair:',
   healAbout: 'as it was before',
@@ -90,7 +90,7 @@ const spanish: SandboxWords = {
   title: 'Modo libre',
   about: 'Este clúster es tuyo: crea algo, o rompe algo con `averías`.',
   closeUps:
-    'Mira cómo funciona por dentro: `radiografía apiserver`, `radiografía etcd`, `radiografía scheduler`, `radiografía controller`, `radiografía kubelet` o `radiografía proxy`. La red de pods es una pestaña de `radiografía node`.',
+    'Mira por dentro: `radiografía apiserver`, `radiografía etcd`, `radiografía scheduler`, `radiografía controller`, `radiografía kubelet` o `radiografía proxy`. La red de pods es una pestaña de `radiografía node`.',
   faultMenu: 'Romper algo',
   heal: 'Reparar:',
   healAbout: 'como estaba antes',

@@ -325,7 +325,9 @@ export class Workspaces {
     const isNew = this.#sandbox === undefined;
     this.#sandbox ??= this.#withShell(this.#parts.sandbox.cluster);
     const { about, closeUps } = sandboxWords[this.#language];
-    if (isNew) this.#sandbox.shell.tell({ tone: 'info', markdown: `${about} ${closeUps}` });
+    // The website has an invitation of its own.
+    const markdown = this.#parts.sandbox.isWebsite ? closeUps : `${about} ${closeUps}`;
+    if (isNew) this.#sandbox.shell.tell({ tone: 'info', markdown });
     this.#enter(this.#sandbox);
     const aside = isNew ? this.#parts.sandbox.claimFile() : undefined;
     const save = saveWords[this.#language];

@@ -60,6 +60,7 @@ test.each(
 test('both arrangements show the requests that a dead machine loses', async () => {
   const { scene, type, world } = await openSandbox();
   const outcomes = (isSwitched: boolean) => visitorsOf(scene(isSwitched))[0]?.visits.map(({ outcome }) => outcome);
+  expect(visitorsOf(scene()).map(({ name }) => name)).toEqual(['laptop']);
   expect(outcomes(false)).toContain('answered');
   expect(outcomes(false)).not.toContain('failed');
   await type('fault inject power node-2');

@@ -1,0 +1,22 @@
+/** In a lesson on a terminal, commands and the step's text point at things of the scene. */
+
+import { expect, onTestFinished, test } from 'vitest';
+import { openTutor } from '../open-tutor.ts';
+
+test('a selector lights its pods until the next step, whose text has their names in bold', async () => {
+  const tutor = await openTutor(1, 'en', { lessonId: 'first-labels' });
+  onTestFinished(tutor.close);
+  await tutor.settled();
+  const lit = () => [...tutor.screen().matchAll(/┏ ● (\S+)/g)].map(([, name]) => name);
+  expect(lit()).toEqual([]);
+  await tutor.run('kubectl get pods -l app=web');
+  expect([lit(), tutor.screen()]).toEqual([['web', 'web-test'], expect.stringContaining('app=web: 2 of 4 pods')]);
+  for (const _ of ['show the labels', 'try a selector']) {
+    await tutor.run('kubectl get pods');
+    expect(lit()).toHaveLength(4);
+    await tutor.run('next');
+    expect(lit()).toEqual([]);
+  }
+  const { theme } = tutor.app.model();
+  expect(tutor.frame().join('\n')).toContain(`pod ${theme.paint('bold', theme.paint('code', 'cache'))}`);
+});
