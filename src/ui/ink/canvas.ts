@@ -45,6 +45,10 @@ const thick: Readonly<Record<string, string>> = {
   '┼': '╋',
 };
 
+/** Joints through which only the horizontal line is thick, or only the vertical one. */
+const thickAcross: Readonly<Record<string, string>> = { '┬': '┯', '┴': '┷', '┼': '┿' };
+const thickDown: Readonly<Record<string, string>> = { '├': '┠', '┤': '┨', '┼': '╂' };
+
 const dashed: Readonly<Record<string, string>> = { '│': '┆', '─': '╌' };
 
 /** In `ways`: the cell holds text. */
@@ -162,6 +166,24 @@ export class Canvas {
   thicken(cell: Point, style: Style): void {
     const joint = thick[this.#jointAt(cell) ?? ''];
     if (joint) this.#cells[cell.y * this.width + cell.x] = joint.charCodeAt(0) | styleBits(style);
+  }
+
+  /** Makes the line through these cells thick, and leaves the branches that it passes thin. */
+  thickenAlong(way: readonly Point[], style: Style): void {
+    for (const [index, cell] of way.entries()) {
+      const [before, after] = [way[index - 1], way[index + 1]];
+      const straight =
+        !before || !after
+          ? undefined
+          : before.y === after.y
+            ? thickAcross
+            : before.x === after.x
+              ? thickDown
+              : undefined;
+      const joint = straight?.[this.#jointAt(cell) ?? ''];
+      if (joint) this.#cells[cell.y * this.width + cell.x] = joint.charCodeAt(0) | styleBits(style);
+      else this.thicken(cell, style);
+    }
   }
 
   /** Draws a frame with rounded corners. */

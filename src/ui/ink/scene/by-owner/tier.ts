@@ -47,7 +47,8 @@ export function tierStation(tier: Tier, pen: Pen, { headHeight, indent }: TierPl
     const room = area.width - left - right;
     const width = Math.min(room, widestOf(core));
     // A narrow box stands below its Service, and not below the visitor.
-    const shift = Math.max(0, Math.min(room - width, headLeft - left + stemOffset - Math.floor(width / 2)));
+    const stem = headLeft - left + stemOffset;
+    const shift = stem + stemOffset < width ? 0 : Math.max(0, Math.min(room - width, stem - Math.floor(width / 2)));
     return { x: area.x + left + (indent > 0 ? shift : 0), y: area.y + headHeight, width, height: core.height };
   };
   const block: Block = {

@@ -59,7 +59,10 @@ export function drawWires(sheet: Sheet, wires: readonly Wire[], scene: Arranged,
   const taken = drawn.filter(({ isDashed, links }) => !isDashed && links.some(isTaken));
   for (const { cells, isDashed, style } of isThick ? drawn : [])
     for (const cell of isDashed ? [] : cells) sheet.thicken(cell, style);
-  for (const { cells } of taken) for (const cell of cells) sheet.thicken(cell, tripStyle);
+  for (const { cells } of taken) {
+    if (isThick) for (const cell of cells) sheet.thicken(cell, tripStyle);
+    else sheet.thickenAlong(cells, tripStyle);
+  }
   const whole = drawn.flatMap(({ cells, isDashed }) => (isDashed ? [] : cells));
   for (const wire of [...drawn, ...taken]) {
     // A broken wire has its cross where it parts from the whole ones.
