@@ -23,6 +23,8 @@ import { allPodsOf } from './members.ts';
 import { drawWires } from './wires.ts';
 
 const lowestBox = 3;
+/** From this height on, extras leave a row to the notes that come and go. */
+const roomyFrom = 8;
 /** A picture that needs less does not grow beyond this width, because the eye would have to travel too far. */
 const widestStretch = 120;
 
@@ -32,14 +34,17 @@ export function drawByOwner(whole: ByOwnerScene, room: SceneRoom): Row[] {
   const scene = { ...whole, notes: whole.notes.filter((note) => !isSaidByThing(note, whole, things)) };
   const { caption, picked } = scene.attention;
   const captionRow = firstThatFits([[span(caption, 'accent')]], room.width);
-  // The picture gives up rows for its causes and repairs, for a symptom, and for what a selector has found.
+  // The picture gives up rows for its causes and repairs, for a symptom or what it does not draw, and for what a selector has found.
   const owed = Math.max(
     rowsForMoments(scene, room.width),
-    Number(scene.notes.some(({ moment }) => moment === 'symptom')),
+    Number(scene.notes.some(({ at, moment }) => moment === 'symptom' || at === undefined)),
   );
   const height = room.height - owed - Number(picked.length > 0 && !isEmpty(captionRow));
-  const layout = height >= lowestBox ? layoutOf(scene, { ...room, height }) : undefined;
-  const isUnnamed = layout !== undefined && layout.pen.level.pods !== 'names';
+  const layout =
+    height >= lowestBox
+      ? layoutOf(scene, { ...room, height }, Math.min(height, room.height - Number(room.height >= roomyFrom)))
+      : undefined;
+  const isUnnamed = layout !== undefined && layout.pen.level.pods === 'counts';
   return layout
     ? drawLayout(layout, isUnnamed ? whole : scene, things, captionRow, room)
     : inRows(scene, things, captionRow, room).map((row) => paintPhrase(row, room.theme));

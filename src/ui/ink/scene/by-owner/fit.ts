@@ -25,12 +25,15 @@ const groupGap = 3;
 /** The groups without boxes get a row for so many of them, and three rows if they need more. */
 const groupsInRow = 5;
 const mostRowsOfRest = 3;
-/** From this height on, the extras leave a row to the notes that come and go. */
-const roomyFrom = 10;
+/** From these heights on, every pod gets a frame, and a pod in large print is tall. */
+const cardsFrom = 12;
 const tallFrom = 18;
 
-/** @returns undefined if no box fits */
-export function layoutOf(scene: ByOwnerScene, room: SceneRoom): Layout | undefined {
+/**
+ * @param extraHeight  the rows that it may fill with what is not needed
+ * @returns            undefined if no box fits
+ */
+export function layoutOf(scene: ByOwnerScene, room: SceneRoom, extraHeight: number): Layout | undefined {
   const outline = outlineOf(scene);
   const attempt = attempterOf(scene, outline, room);
   const levels = levelsOf(scene);
@@ -50,7 +53,11 @@ export function layoutOf(scene: ByOwnerScene, room: SceneRoom): Layout | undefin
       for (const level of rank) {
         const first = (among: readonly Form[]) => firstOf(among, (form) => attempt(level, form, count));
         const plain = first(compact) && first(forms);
-        if (plain) return withExtras(plain, level === needed[0] ? levels[0] : undefined, attempt, room);
+        if (plain)
+          return withExtras(plain, level === needed[0] ? levels[0] : undefined, attempt, {
+            ...room,
+            height: Math.max(plain.block.height, extraHeight),
+          });
       }
   }
   return undefined;
@@ -77,10 +84,9 @@ function firstOf(forms: readonly Form[], attempt: (form: Form) => Layout | undef
  */
 function withExtras(plain: Layout, richest: Level | undefined, attempt: Attempt, room: SceneRoom): Layout {
   const { form, level, scene } = plain.pen;
-  const height = room.height >= roomyFrom ? room.height - 1 : room.height;
   let best = plain;
   const improve = (change: Partial<Form>, richer = best.pen.level) => {
-    best = attempt(richer, { ...best.pen.form, hasSpare: true, ...change }, plain.boxedCount, height) ?? best;
+    best = attempt(richer, { ...best.pen.form, hasSpare: true, ...change }, plain.boxedCount, room.height) ?? best;
   };
   const hasColumns = form.pods === 'columns' && level.pods === 'names';
   if (room.isLarge && hasColumns) improve({ pods: 'tiles', hasSpare: false });
@@ -91,7 +97,7 @@ function withExtras(plain: Layout, richest: Level | undefined, attempt: Attempt,
   const hasInside = pods.some(
     ({ details }) => details.filter(({ kind }) => best.pen.level.details.includes(kind)).length > 1,
   );
-  if (hasColumns && !room.isLarge && (hasInside || room.height >= roomyFrom + 2)) improve({ pods: 'cards' });
+  if (hasColumns && !room.isLarge && (hasInside || room.height >= cardsFrom)) improve({ pods: 'cards' });
   if (form.nest === 'bracket' && form.hasBus) improve({ nest: 'frame' });
   if (form.lead === 'column' || (!room.isLarge && room.width >= 110)) improve({ lead: 'card' });
   improve({ isAiry: true, hasSpare: best.pen.form.hasSpare });

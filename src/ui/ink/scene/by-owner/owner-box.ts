@@ -31,7 +31,7 @@ function widthInRollout(owner: Owner, pen: Pen): number {
   if (!ready || (owner.revision === undefined && owner.owners.length === 0)) return 0;
   if (pen.form.pods === 'rows' || pen.form.pods === 'grid' || pen.level.pods !== 'names') return 0;
   const one = podsBlock({ listed: [ready], counts: [], total: 1 }, pen, { isLoose: false, isWired: false });
-  return Math.min(10, (owner.wanted ?? 0) + podsOfRollout) * (one.width + 2) + 8;
+  return Math.min(10, (owner.wanted ?? 0) + podsOfRollout) * (one.width + 2) + (pen.form.nest === 'frame' ? 16 : 12);
 }
 
 /** @param isPart  it is a ReplicaSet or a Job inside its owner */

@@ -4,7 +4,7 @@ import { type Block, beside, keyed, largest, lines, stacked } from '../parts/blo
 import { controlsOn } from '../parts/controls.ts';
 import { detailRows } from '../parts/details.ts';
 import { emphasisOf } from '../parts/look.ts';
-import { isEmpty, type Phrase, padded, separated, span, twoSpaces, widthOf } from '../parts/phrase.ts';
+import { firstThatFits, isEmpty, type Phrase, padded, separated, span, twoSpaces, widthOf } from '../parts/phrase.ts';
 import {
   countsBeyond,
   countsOf,
@@ -17,6 +17,7 @@ import {
   podTile,
   podWord,
 } from '../parts/pods.ts';
+import { partWordsIn } from '../parts/words.ts';
 import type { Pen } from './pen.ts';
 
 const mostNamed = 12;
@@ -24,6 +25,8 @@ const mostSigns = 12;
 /** Of a detail below a name, and beside it. */
 const widestBelow = 40;
 const widestBeside = 56;
+/** A column grows to this width, so that the usual words of its pod move no neighbour. */
+const widestColumn = 13;
 /** The cells before a row, for the wire that leads to it. */
 export const trunkWidth = 3;
 
@@ -61,8 +64,13 @@ function namedOf({ listed, total }: Pods, { scene }: Pen): readonly Pod[] {
 }
 
 function signsBlock({ counts, listed, total }: Pods, pen: Pen, seating: Seating): Block {
-  if (pen.level.pods === 'counts' || total > Math.min(mostSigns, listed.length)) return lines([countsOf(counts)]);
-  return beside(listed.map((pod) => keyed(pod.key, lines([podSign(pod, pen, seating)]))));
+  if (pen.level.pods === 'counts') return lines([countsOf(counts)]);
+  const isCounted = total > Math.min(mostSigns, listed.length);
+  const signs = isCounted
+    ? [lines([countsOf(counts)])]
+    : listed.map((pod) => keyed(pod.key, lines([podSign(pod, pen, seating)])));
+  const troubled = listed.find(isFault);
+  return beside([...signs, lines(troubled ? [podWord(troubled)] : [])]);
 }
 
 function nameWithControls(pod: Pod, pen: Pen, seating: Seating): Phrase {
@@ -78,17 +86,37 @@ function cellOf(pod: Pod, pen: Pen, seating: Seating): Block {
     return { ...card, width, widest: Math.max(width, seating.isLoose ? 30 : 22) };
   }
   if (pods === 'tiles') {
-    const rows = podRows(pod, pen, widestBelow);
+    const rows = podRows(isPassing(pod) ? { ...pod, word: shortWordOf(pod, pen) } : pod, pen, widestBelow);
     const below = (rows.length > 0 ? rows : [[]]).map((row) => centred(lines([row])));
     return { ...stacked([podTile(pod, pen, seating, pen.tileHeight), ...below]), widest: 24 };
   }
   const name = nameWithControls(pod, pen, seating);
-  const isInLine = pods !== 'columns';
-  const below = (isInLine ? detailRows(pod, pen, widestBelow) : orState(pod, podRows(pod, pen, widestBelow))).map(
-    indented,
-  );
-  const block = lines([isInLine ? separated([name, podWord(pod)]) : name, ...below]);
-  return { ...block, widest: 16 };
+  if (pods === 'columns') return columnOf(pod, name, pen);
+  const details = detailRows(pod, pen, widestBelow).map(indented);
+  const word = isPassing(pod) && pen.form.isBrief ? [] : podWord(pod);
+  return { ...lines([separated([name, word]), ...details]), widest: widestColumn };
+}
+
+/** A state that ends by itself, as in a rollout. Its sign is enough, so its word never decides a layout. */
+function isPassing(pod: Pod): boolean {
+  return !isFault(pod) && pod.word !== '' && ['starting', 'leaving', 'gone'].includes(pod.lifecycle);
+}
+
+function shortWordOf({ lifecycle, word }: Pod, { scene }: Pen): string {
+  return partWordsIn[scene.language].shortStates[lifecycle] ?? word;
+}
+
+function columnOf(pod: Pod, name: Phrase, pen: Pen): Block {
+  const rows = orState(pod, podRows(pod, pen, widestBelow)).map(indented);
+  const whole = lines([name, ...rows]);
+  if (!isPassing(pod)) return { ...whole, widest: widestColumn };
+  const [word = [], ...details] = rows;
+  const shortWord = indented(podWord({ ...pod, word: shortWordOf(pod, pen) }));
+  return {
+    ...lines([name, [], ...details]),
+    widest: Math.max(whole.width, widestColumn),
+    draw: (sheet, area) => lines([name, firstThatFits([word, shortWord], area.width), ...details]).draw(sheet, area),
+  };
 }
 
 function centred(block: Block): Block {

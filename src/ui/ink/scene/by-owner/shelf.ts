@@ -10,6 +10,7 @@ import { arrowOf } from './wires.ts';
 
 const mostLanes = 2;
 const longestCallee = 20;
+const mostCalleeRows = 2;
 
 interface Call {
   readonly from: number;
@@ -110,7 +111,12 @@ function calleeRows(links: readonly Link[], width: number, { outline, scene }: P
     );
     return separated([arrow, [span(shortened(outline.names.get(key) ?? '', longestCallee))]]);
   });
-  return flowed(callees, width);
+  const rows = flowed(callees, width);
+  if (rows.length <= mostCalleeRows) return rows;
+  const more = [span(`+${callees.length - mostCalleeRows}`, 'dim')];
+  return callees
+    .slice(0, mostCalleeRows)
+    .map((callee, index) => separated([callee, index === mostCalleeRows - 1 ? more : []]));
 }
 
 interface Way {

@@ -1,7 +1,17 @@
 /** The words that the terminal adds to the parts of a scene. */
 import type { Bilingual } from '../../../../sim/lib/language.ts';
+import type { Lifecycle } from '../../../pictures/facts/thing.ts';
+
+type ShortStates = Readonly<Partial<Record<Lifecycle, string>>>;
+
+const shortStates: Bilingual<ShortStates> = {
+  en: { starting: 'starting', leaving: 'ending' },
+  es: { starting: 'arranca', leaving: 'termina' },
+};
 
 const en = {
+  /** For a column that is too narrow for kubectl's word. */
+  shortStates: shortStates.en,
   picks: 'picks',
   wants: 'wants',
   empty: 'empty',
@@ -12,6 +22,7 @@ const en = {
 };
 
 const es: typeof en = {
+  shortStates: shortStates.es,
   picks: 'elige',
   wants: 'quiere',
   empty: 'vacío',
