@@ -36,17 +36,25 @@ export function holdsBus({ owners, pods, services, wall }: Tier, { form, outline
 }
 
 export function coreOf(tier: Tier, pen: Pen): Block {
-  const { hasBus, hasSpare, isBrief, nest, pods } = pen.form;
-  return once(pen, tier, ['core', pods, nest, isBrief, hasSpare, tier.wall ? hasBus : holdsBus(tier, pen)], () => {
-    const isWired = tier.services.length > 0 || isCalled(tier, pen);
-    const hasLoose = tier.pods.total > 0 || tier.pods.listed.length > 0;
-    const loose = hasLoose
-      ? podsBlock(tier.pods, pen, { isWired, isLoose: true, hasGroup: true, hasRevision: true })
-      : noBlock;
-    const hasBusRow = holdsBus(tier, pen);
-    const core = beside([...tier.owners.map((owner) => ownerBox(owner, pen, isWired, hasBusRow && !tier.wall)), loose]);
-    return tier.wall ? walled(tier.wall, hasBusRow ? stacked([lines([[]]), core]) : core, pen) : core;
-  });
+  const { countsGone, hasBus, hasSpare, isBrief, nest, pods } = pen.form;
+  return once(
+    pen,
+    tier,
+    ['core', pods, countsGone, nest, isBrief, hasSpare, tier.wall ? hasBus : holdsBus(tier, pen)],
+    () => {
+      const isWired = tier.services.length > 0 || isCalled(tier, pen);
+      const hasLoose = tier.pods.total > 0 || tier.pods.listed.length > 0;
+      const loose = hasLoose
+        ? podsBlock(tier.pods, pen, { isWired, isLoose: true, hasGroup: true, hasRevision: true })
+        : noBlock;
+      const hasBusRow = holdsBus(tier, pen);
+      const core = beside([
+        ...tier.owners.map((owner) => ownerBox(owner, pen, isWired, hasBusRow && !tier.wall)),
+        loose,
+      ]);
+      return tier.wall ? walled(tier.wall, hasBusRow ? stacked([lines([[]]), core]) : core, pen) : core;
+    },
+  );
 }
 
 /** A double line around the pods. Its rules are the doors, and stand in its lower edge or above it. */

@@ -100,7 +100,7 @@ function withExtras(plain: Layout, richest: Level | undefined, attempt: Attempt,
   if (hasColumns && !room.isLarge && (hasInside || room.height >= cardsFrom)) improve({ pods: 'cards' });
   if (form.nest === 'bracket' && form.hasBus) improve({ nest: 'frame' });
   if (form.lead === 'column' || (!room.isLarge && room.width >= 110)) improve({ lead: 'card' });
-  improve({ isAiry: true, hasSpare: best.pen.form.hasSpare });
+  if (richest) improve({ isAiry: true, hasSpare: best.pen.form.hasSpare });
   return best;
 }
 

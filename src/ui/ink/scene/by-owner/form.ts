@@ -1,6 +1,7 @@
 /** The ways to lay out a scene by owner, from the most handsome to the most compact. */
 import type { ByOwnerScene, Tier } from '../../../pictures/scene/cluster-scene.ts';
 
+import { podsOfTier } from './members.ts';
 import type { Outline } from './outline.ts';
 
 export interface Form {
@@ -23,6 +24,8 @@ export interface Form {
   readonly hasLanes: boolean;
   /** The tiers of a group may continue further down. */
   readonly wraps: boolean;
+  /** Deleted pods are counted, unless a wire still leads to them. */
+  readonly countsGone: boolean;
   /** Kinds are left out. */
   readonly isBrief: boolean;
   /** An empty row stands between two shelves. */
@@ -40,6 +43,7 @@ const best: Form = {
   hasFrames: true,
   hasLanes: true,
   wraps: false,
+  countsGone: false,
   isBrief: false,
   isAiry: false,
   hasSpare: false,
@@ -93,6 +97,10 @@ function savingsOf({ groups }: ByOwnerScene, { called, hasPodUses, nested }: Out
     ),
     when(hasPath, [{ hasLanes: false }, 7]),
     when(hasPath, [{ wraps: true }, 20]),
+    when(hasNames && tiers.flatMap(podsOfTier).some(({ lifecycle }) => lifecycle === 'gone'), [
+      { countsGone: true },
+      4,
+    ]),
     [[{ isBrief: true }, 10]],
   ];
 }

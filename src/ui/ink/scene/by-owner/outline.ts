@@ -2,6 +2,7 @@
 import type { DetailKind, Link, Owner } from '../../../pictures/facts/thing.ts';
 import { type ByOwnerScene, type Group, type Tier, thingsOf } from '../../../pictures/scene/cluster-scene.ts';
 import { emphasisOf } from '../parts/look.ts';
+import { podsOfTier } from './members.ts';
 
 export interface Outline {
   /** The keys of the owners whose ReplicaSets or Jobs deserve boxes of their own. */
@@ -10,7 +11,7 @@ export interface Outline {
   readonly called: ReadonlySet<string>;
   /** By a key, the traffic that leaves it. */
   readonly leaving: ReadonlyMap<string, readonly Link[]>;
-  /** A source or a chain is linked to single pods. */
+  /** A source or a chain is linked to single pods that share a box or a tier. */
   readonly hasPodUses: boolean;
   readonly names: ReadonlyMap<string, string>;
 }
@@ -22,8 +23,9 @@ export function outlineOf(scene: ByOwnerScene): Outline {
   const traffic = scene.links.filter(({ kind }) => kind === 'traffic');
   const leaving = new Map<string, Link[]>();
   for (const link of traffic) leaving.set(link.from, [...(leaving.get(link.from) ?? []), link]);
-  const things = thingsOf(scene);
-  const pods = new Set(things.flatMap(({ key, shape }) => (shape === 'pod' ? key : [])));
+  const tiers = scene.groups.flatMap((group) => group.tiers);
+  const shared = tiers.filter(({ owners, pods }) => owners.length > 0 || pods.total > 1);
+  const pods = new Set(shared.flatMap(podsOfTier).map(({ key }) => key));
   const nested = scene.groups.flatMap((group) =>
     group.tiers.flatMap((tier) => tier.owners.filter((owner) => isNested(owner, tier, group, scene))),
   );
@@ -32,7 +34,7 @@ export function outlineOf(scene: ByOwnerScene): Outline {
     called: new Set(traffic.map(({ to }) => to)),
     leaving,
     hasPodUses: scene.links.some(({ from, kind, to }) => kind === 'use' && (pods.has(from) || pods.has(to))),
-    names: new Map(things.map(({ key, name }) => [key, name])),
+    names: new Map(thingsOf(scene).map(({ key, name }) => [key, name])),
   };
 }
 

@@ -44,7 +44,8 @@ export function podsBlock(pods: Pods, pen: Pen, seating: Seating): Block {
   const named = namedOf(pods, pen);
   const others = countsOf(countsBeyond(pods, named));
   const rest = isEmpty(others) ? [] : [lines([separated([[span(named.length > 0 ? '+' : '', 'dim')], others])])];
-  if (form.pods === 'rows') return stacked([...rowsOf(named, pen, seating), ...rest]);
+  const isCard = seating.isLoose && !seating.isWired && pods.total === 1 && !form.isBrief;
+  if (form.pods === 'rows' && !isCard) return stacked([...rowsOf(named, pen, seating), ...rest]);
   const cells = named.map((pod) => cellOf(pod, pen, seating));
   if (form.pods !== 'grid')
     return beside([...named.map((pod, at) => keyed(pod.key, cells[at] ?? lines([]))), ...rest], 2);
@@ -55,8 +56,9 @@ export function podsBlock(pods: Pods, pen: Pen, seating: Seating): Block {
 }
 
 /** A pod that does not exist yet has no name. Of many pods, those in trouble and those that the last command has touched keep their names. */
-function namedOf({ listed, total }: Pods, { scene }: Pen): readonly Pod[] {
-  const nameable = listed.filter(({ name }) => name !== '');
+function namedOf({ listed, total }: Pods, { form, outline, scene }: Pen): readonly Pod[] {
+  const isCounted = ({ key, lifecycle }: Pod) => form.countsGone && lifecycle === 'gone' && !outline.called.has(key);
+  const nameable = listed.filter((pod) => pod.name !== '' && !isCounted(pod));
   if (total <= mostNamed) return nameable;
   const weight = (pod: Pod) => Number(isTrouble(pod)) * 2 + Number(emphasisOf(pod.key, scene) !== undefined);
   const kept = nameable.toSorted((a, b) => weight(b) - weight(a)).slice(0, 4);
@@ -79,7 +81,7 @@ function nameWithControls(pod: Pod, pen: Pen, seating: Seating): Phrase {
 
 function cellOf(pod: Pod, pen: Pen, seating: Seating): Block {
   const { pods } = pen.form;
-  if (pods === 'cards' || (pods === 'columns' && seating.isLoose)) {
+  if (pods === 'cards' || ((pods === 'columns' || pods === 'rows') && seating.isLoose)) {
     const card = podCard(pod, pen, { ...seating, widest: widestBelow, isNeverEmpty: true });
     // The upper edge keeps room for a wire's head.
     const width = Math.max(card.width, widthOf(nameWithControls(pod, pen, seating)) + 7);

@@ -6,7 +6,7 @@ import { flowed, type Phrase, separated, span } from '../parts/phrase.ts';
 import type { Area, Sheet } from '../parts/sheet.ts';
 import type { Pen } from './pen.ts';
 import type { Station } from './station.ts';
-import { arrowOf } from './wires.ts';
+import { arrowOf, linksBetween } from './wires.ts';
 
 const mostLanes = 2;
 const longestCallee = 20;
@@ -38,31 +38,12 @@ export function shelfOf(stations: readonly Station[], pen: Pen, inlineCount: num
   // A row of words would cover the tier below.
   const isCovering = inline.some((_, index) => unwired[index]?.length);
   return {
-    width: isCovering
-      ? Number.POSITIVE_INFINITY
-      : total(
-          placed.map(({ width }) => width),
-          gap,
-        ),
+    width: isCovering ? Number.POSITIVE_INFINITY : total(widthsIn(placed, 0), gap),
     widest: total(placed.map(widestOf), gap),
     height: top + largest(blocks.map(({ height }) => height)),
     draw(sheet, area) {
-      const inRow = (row: readonly Block[], widths: readonly number[]) =>
-        row.map(
-          ({ height }, index): Area => ({
-            x: area.x + total([...widths.slice(0, index), 0], gap),
-            y: area.y + top,
-            width: widths[index] ?? 0,
-            height,
-          }),
-        );
-      const areas = [
-        ...inRow(
-          inline,
-          inline.map(({ width }) => width),
-        ),
-        ...inRow(placed, widthsIn(placed, area.width - gap * (placed.length - 1))),
-      ];
+      const row = { ...area, y: area.y + top };
+      const areas = [...areasIn({ ...row, width: 0 }, inline, gap), ...areasIn(row, placed, gap)];
       for (const [index, block] of blocks.entries()) block.draw(sheet, areas[index] ?? area);
       // The tier below the inline stations is entered after them.
       const leftOf = (index: number) => {
@@ -77,6 +58,12 @@ export function shelfOf(stations: readonly Station[], pen: Pen, inlineCount: num
   };
 }
 
+function areasIn({ width, x, y }: Area, blocks: readonly Block[], gap: number): Area[] {
+  const widths = widthsIn(blocks, width - gap * (blocks.length - 1));
+  const leftOf = (index: number) => x + total([...widths.slice(0, index), 0], gap);
+  return blocks.map(({ height }, index) => ({ x: leftOf(index), y, width: widths[index] ?? 0, height }));
+}
+
 /** A wire leads only to the right. */
 function callsOf(stations: readonly Station[], { form, outline }: Pen) {
   const calls: Call[] = [];
@@ -86,8 +73,8 @@ function callsOf(stations: readonly Station[], { form, outline }: Pen) {
       .flatMap((key) => outline.leaving.get(key) ?? [])
       .filter(({ to }) => !station.callers.includes(to));
     let left = leaving;
-    for (let to = from + 1; to < stations.length && left.length > 0 && !station.isShut; to++) {
-      const links = leaving.filter((link) => stations[to]?.targets.includes(link.to));
+    for (let to = from + 1; to < stations.length && left.length > 0; to++) {
+      const links = linksBetween(leaving, station.exits ?? station.callers, stations[to]?.targets ?? []);
       const passed = stations.slice(from + 1, to);
       const hasLane = !passed.every(({ isOpenAbove }) => isOpenAbove);
       const needsLane = hasLane && !lanes.includes(from);

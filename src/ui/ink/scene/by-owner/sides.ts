@@ -116,7 +116,8 @@ function join(
 /** Wires the sources and the chains to the pods: to each pod if it has a row of its own, and else to their box. */
 export function wireSides(sheet: Sheet, tier: Tier, core: Area, pen: Pen): void {
   const keys = keysOfCore(tier);
-  const seated = pen.form.pods === 'rows' ? podsOfTier(tier).filter(({ key }) => sheet.areas.has(key)) : [];
+  const seated =
+    pen.form.pods === 'rows' ? podsOfTier(tier).filter(({ key }) => sheet.areas.get(key)?.height === 1) : [];
   const others = keys.filter((key) => !seated.some((pod) => pod.key === key));
   const endsAt = (y: number): End[] => [
     ...seated.map(({ key }): End => [[key], core, sheet.areas.get(key)?.y ?? y]),

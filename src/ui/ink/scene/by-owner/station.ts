@@ -17,8 +17,8 @@ export interface Station {
   readonly targets: readonly string[];
   /** Its first row is empty, so a wire passes it without a lane. */
   readonly isOpenAbove?: boolean | undefined;
-  /** It has no free right side for a wire to leave by. */
-  readonly isShut?: boolean | undefined;
+  /** The callers with a free right side for a wire to leave by; all if undefined. */
+  readonly exits?: readonly string[] | undefined;
   /** Where a wire from this key begins, once the station is drawn in `area`. */
   exit(sheet: Sheet, area: Area, key: string): Point;
   /** @returns the ends of the wires for these links. Each begins at the left of the station, in its row */
