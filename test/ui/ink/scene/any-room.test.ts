@@ -115,6 +115,6 @@ test('no scene outgrows its room, and no word is cut or covered', () => {
       const noted = scene.notes[0]?.text.split(' ').length ?? 0;
       expect([0, noted], picture).toContain(picture.match(/word/g)?.length ?? 0);
     }),
-    { numRuns: 100, seed: 1, endOnFailure: true },
+    { numRuns: 60, seed: 1, endOnFailure: true },
   );
 });

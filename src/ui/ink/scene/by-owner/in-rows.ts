@@ -87,7 +87,7 @@ function piecesOf(group: Group, brush: Brush, wording: Wording): Piece[] {
   const [strip, answer] = wording === 'least' ? [6, 10] : [8, 16];
   const [first, ...others] = [
     ...visitors.flatMap((each) =>
-      piece([each], visitorInRow(each, brush, strip, form.isBrief && each.visits.length > 0 ? 0 : answer), 1),
+      piece([each], visitorInRow(each, brush, strip, form.isBrief && each.visits.length > 0 ? 0 : answer), 3),
     ),
     ...entrance.flatMap((thing) => piece([thing], pillOf(thing, brush, form), 1)),
     ...tiers.flatMap((tier) => {
