@@ -87,8 +87,11 @@ test('my-scheduler marks the pod on the node to which it was wrongly bound', asy
 });
 
 test('my-operator leads from each Website to its objects, and shows no failed request after a pass', async () => {
-  const { ok, spoken, things } = await tried('my-operator', 'objects', [/^$/, '']);
+  const { ok, scene, things } = await tried('my-operator', 'objects', [/^$/, '']);
   expect(ok).toBe(true);
-  expect(spoken).toMatch(/Website (\w+) .* Service \1 and Deployment \1/);
+  const links = isOfCluster(scene) ? scene.links : [];
+  const [, name] = links.map(({ from }) => /^website\/default\/(.+)/.exec(from)).find(Boolean) ?? [];
+  const ends = links.filter(({ from }) => from === `website/default/${name}`).map(({ to }) => to);
+  expect(ends.sort()).toEqual([`deployment/default/${name}`, `service/default/${name}`]);
   expect(things.filter(({ health }) => health === 'broken')).toEqual([]);
 });
