@@ -3,18 +3,23 @@ import type { Group, Tier } from '../../../pictures/scene/cluster-scene.ts';
 import type { Size } from '../../frame/drawing.ts';
 import { boxPiece, marginOf } from '../shapes/card.ts';
 import type { Context } from '../shapes/context.ts';
-import { flow, loose, nothing, type Piece, stack, text } from '../shapes/piece.ts';
+import { flow, loose, nothing, type Piece, space, stack, text } from '../shapes/piece.ts';
 import { drawingWords } from '../shapes/words.ts';
 import { applicationPiece } from './application.ts';
-import { formsOf, type OwnerContext } from './form.ts';
+import { type Form, formsOf, type OwnerContext } from './form.ts';
 
 const mostColumns = 3;
+/** No tier with a workload is smaller, with the gap after it. */
+const leastTier = { width: 100, height: 40 };
 
-/** @returns the first arrangement that fits, or else the last one */
+/** @returns the first arrangement that fits, or else a piece that is too large */
 export function groupsPiece(context: Context, groups: readonly Group[], room: Size): Piece {
-  let piece = nothing;
-  for (const shown of context.level.pods === 'counts' ? everFewer(groups) : [groups])
-    for (const form of formsOf(context))
+  const isPoorest = context.level.pods === 'counts';
+  const selections = isPoorest ? everFewer(groups) : [groups];
+  const last = isPoorest ? selections.at(-1) : undefined;
+  let piece = groups.length === 0 ? nothing : space(room.width + 1, 0);
+  for (const shown of selections)
+    for (const form of formsOf(context).filter((each) => shown === last || mayFit(shown, each, room)))
       for (let columns = 1; columns <= Math.min(shown.length, mostColumns); columns++) {
         piece = inColumns({ ...context, form }, shown, columns, room.width);
         const left = tiersIn(groups) - tiersIn(shown);
@@ -23,6 +28,13 @@ export function groupsPiece(context: Context, groups: readonly Group[], room: Si
         if (piece.width <= room.width && piece.height <= room.height) return piece;
       }
   return piece;
+}
+
+/** Saves laying out a large scene in every form, several times a second. */
+function mayFit(groups: readonly Group[], { isDown }: Form, { height, width }: Size): boolean {
+  const longest = Math.max(...groups.map(({ tiers }) => tiers.length));
+  const fitsInLine = isDown ? longest * leastTier.height <= height : longest * leastTier.width <= width;
+  return fitsInLine && tiersIn(groups) * leastTier.width * leastTier.height <= width * height;
 }
 
 function tiersIn(groups: readonly Group[]): number {
