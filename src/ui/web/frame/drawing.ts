@@ -145,6 +145,15 @@ export function column(index: number, count: number, { x, width }: Pick<Rectangl
   return { x: Math.round(x + index * (own + gap)), width: Math.floor(own) };
 }
 
+export function contains(outer: Rectangle, inner: Rectangle): boolean {
+  return (
+    outer.x <= inner.x &&
+    outer.y <= inner.y &&
+    inner.x + inner.width <= outer.x + outer.width &&
+    inner.y + inner.height <= outer.y + outer.height
+  );
+}
+
 export const topOf = ({ x, y, width }: Rectangle): Point => [x + width / 2, y];
 export const bottomOf = ({ x, y, width, height }: Rectangle): Point => [x + width / 2, y + height];
 export const leftOf = ({ x, y, height }: Rectangle): Point => [x, y + height / 2];

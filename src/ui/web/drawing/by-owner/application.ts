@@ -17,10 +17,11 @@ export function applicationPiece(context: OwnerContext, group: Group, width: num
     group.visitors.map((visitor) => visitorPiece(context, visitor, context.form.isDown ? lowVisitorWidth : undefined)),
     6,
   );
-  const start = row([visitors, ...group.entrance.map((thing) => cardPiece(context, thing))], gap);
+  const entrance = group.entrance.map((thing) => cardPiece(context, thing));
+  const start = row([visitors, ...entrance], gap);
   const services = group.tiers.map((tier) =>
     row(
-      tier.services.map((service) => cardPiece(context, service)),
+      tier.services.map((service) => cardPiece(context, service, context.form.isDown ? { most: 150 } : {})),
       gap / 2,
     ),
   );
@@ -30,10 +31,16 @@ export function applicationPiece(context: OwnerContext, group: Group, width: num
   const tally = first && !isTight ? loose(`tally ${first.key}`, tallyPiece(context, first.visits)) : nothing;
   const parts = { start, services, tiers, tally, gap, drop: isTight ? 18 : 38 };
   // A route that chooses between Services stands above them.
-  const isFork = group.entrance.length > 0 && group.tiers.flatMap((tier) => tier.services).length > 1;
-  const beside = isFork ? undefined : inTwoRows(parts, width);
+  const routed = context.scene.links.filter(({ from }) => from === group.entrance.at(-1)?.key);
+  const beside = routed.length > 1 ? undefined : inTwoRows(parts, width);
   if (beside && beside.width <= width) return beside;
-  return stack([start, inTwoRows({ ...parts, start: nothing, tally: nothing }, width)], parts.drop * 0.8);
+  const lower = inTwoRows({ ...parts, start: nothing, tally: nothing }, width);
+  // The cards end on one line, so that no wire to the row below passes behind the visitor.
+  return stack(
+    [row([visitors, ...entrance], gap, 1), lower],
+    parts.drop * 0.8,
+    routed.length > 1 || tiers.length === 1 ? 0.5 : 0,
+  );
 }
 
 function downwards(context: OwnerContext, { tiers }: Group, services: readonly Piece[], most: number): Piece {

@@ -7,10 +7,14 @@ import { flow, loose, nothing, type Piece, space, stack, text } from '../shapes/
 import { drawingWords } from '../shapes/words.ts';
 import { applicationPiece } from './application.ts';
 import { type Form, formsOf, type OwnerContext } from './form.ts';
+import { podsIn } from './owner.ts';
 
 const mostColumns = 3;
 /** No tier with a workload is smaller, with the gap after it. */
-const leastTier = { width: 100, height: 40 };
+const leastTier = { width: 100, height: 38 };
+/** The room that one of many pods takes, with its share of the boxes, the cards and the wires. */
+const namedPodArea = { large: 30_000, small: 11_000 };
+const fewPods = 8;
 
 /** @returns the first arrangement that fits, or else a piece that is too large */
 export function groupsPiece(context: Context, groups: readonly Group[], room: Size): Piece {
@@ -19,7 +23,7 @@ export function groupsPiece(context: Context, groups: readonly Group[], room: Si
   const last = isPoorest ? selections.at(-1) : undefined;
   let piece = groups.length === 0 ? nothing : space(room.width + 1, 0);
   for (const shown of selections)
-    for (const form of formsOf(context).filter((each) => shown === last || mayFit(shown, each, room)))
+    for (const form of formsOf(context).filter((each) => shown === last || mayFit(context, shown, each, room)))
       for (let columns = 1; columns <= Math.min(shown.length, mostColumns); columns++) {
         piece = inColumns({ ...context, form }, shown, columns, room.width);
         const left = tiersIn(groups) - tiersIn(shown);
@@ -31,7 +35,15 @@ export function groupsPiece(context: Context, groups: readonly Group[], room: Si
 }
 
 /** Saves laying out a large scene in every form, several times a second. */
-function mayFit(groups: readonly Group[], { isDown }: Form, { height, width }: Size): boolean {
+function mayFit(
+  { isTight, level }: Context,
+  groups: readonly Group[],
+  { isDown }: Form,
+  { height, width }: Size,
+): boolean {
+  const pods = groups.flatMap(({ tiers }) => tiers).reduce((sum, tier) => sum + podsIn(tier).listed.length, 0);
+  const podArea = isTight ? namedPodArea.small : namedPodArea.large;
+  if (level.pods === 'names' && pods > fewPods && pods * podArea > width * height) return false;
   const longest = Math.max(...groups.map(({ tiers }) => tiers.length));
   const fitsInLine = isDown ? longest * leastTier.height <= height : longest * leastTier.width <= width;
   return fitsInLine && tiersIn(groups) * leastTier.width * leastTier.height <= width * height;

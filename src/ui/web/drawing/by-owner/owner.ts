@@ -50,11 +50,15 @@ export function ownerPiece(context: OwnerContext, owner: Owner, room: OwnerRoom)
   });
 }
 
-function linePiece(context: Context, owner: Owner, most: number): Piece {
-  const title = titlePiece(context, owner, 0, 0);
+function linePiece(context: OwnerContext, owner: Owner, most: number): Piece {
+  const title = titlePiece(context, context.form.isDown ? { ...owner, kind: '' } : owner, 0, 0);
   const corner = row([countPiece(context, owner), controlsPiece(context, owner)], 8);
-  const pods = podsPiece(context, owner.key, podsIn(owner), Math.max(52, most - title.width - corner.width - 30));
-  return enclosed(padded(row([title, pods, corner], 8), 7, 3), outlineOf(context, owner, 'card'));
+  const between = most - title.width - corner.width - 30;
+  const pods = (width: number) => podsPiece(context, owner.key, podsIn(owner), width);
+  const line = row([title, pods(Math.max(52, between)), corner], 8);
+  // Pods that would take several short rows get the whole width.
+  const whole = line.height > 60 ? stack([pods(most - 14), row([title, corner], 16)], 4) : line;
+  return enclosed(padded(whole, 7, 3), outlineOf(context, owner, 'card'));
 }
 
 function isNested({ form, scene: { attention, notes } }: OwnerContext, { owners }: Owner, room: OwnerRoom): boolean {

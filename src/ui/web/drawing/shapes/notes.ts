@@ -2,7 +2,7 @@
 
 import type { Note } from '../../../pictures/scene/cluster-scene.ts';
 import { signOfNote } from '../../../pictures/scene/signs.ts';
-import type { Rectangle, Shape, Size } from '../../frame/drawing.ts';
+import { contains, type Rectangle, type Shape, type Size } from '../../frame/drawing.ts';
 import type { Context } from './context.ts';
 import { enclosed, nothing, type Piece, type Placed, padded, paragraph, placed, stack } from './piece.ts';
 import { shapeAt } from './wires.ts';
@@ -84,14 +84,5 @@ function overlaps(one: Rectangle, other: Rectangle): boolean {
     other.x < one.x + one.width &&
     one.y < other.y + other.height &&
     other.y < one.y + one.height
-  );
-}
-
-function contains(outer: Rectangle, inner: Rectangle): boolean {
-  return (
-    outer.x <= inner.x &&
-    outer.y <= inner.y &&
-    inner.x + inner.width <= outer.x + outer.width &&
-    inner.y + inner.height <= outer.y + outer.height
   );
 }

@@ -5,6 +5,7 @@ import { glyphs } from '../../../words/health.ts';
 import {
   arrowhead,
   bottomOf,
+  contains,
   curve,
   type Flight,
   leftOf,
@@ -38,7 +39,7 @@ interface Route {
 
 const signSize = 16;
 /** A wire that passes below pods keeps this distance. */
-const laneGap = 7;
+const laneGap = 6;
 
 /** The shape that stands for a thing: its frame if it is a box. */
 export function shapeAt(shapes: readonly Shape[], key: string): Shape | undefined {
@@ -55,7 +56,7 @@ export function bodyOf(shape: Shape): Rectangle {
 export function wiringOf({ scene }: Context, shapes: readonly Shape[], links = scene.links): Wiring {
   const routed = links.flatMap((link) => {
     const [from, to] = [shapeAt(shapes, link.from), shapeAt(shapes, link.to)];
-    const route = from && to && routeOf(from, to, shapes);
+    const route = from && to && ((link.kind === 'traffic' && callRoute(from, to, shapes)) || routeOf(from, to, shapes));
     return route ? [{ link, route, hue: /hued hue-\d/.exec(to.looks)?.[0] ?? '' }] : [];
   });
   const latest = scene.trips.at(-1)?.way ?? [];
@@ -109,6 +110,21 @@ function signOf(link: Link, [x, y]: Point): readonly Shape[] {
 
 const rightEdge = ({ x, width }: Rectangle) => x + width;
 const bottomEdge = ({ y, height }: Rectangle) => y + height;
+
+/** The calls of a workload's pods to the next tier leave its box together, and rise between the two tiers. */
+function callRoute(from: Shape, to: Shape, shapes: readonly Shape[]): Route | undefined {
+  const isAround = (box: Shape) => box.kind === 'box' && box.looks.includes('a-owner') && contains(box, from);
+  const box = shapes.find(isAround) ?? from;
+  if (to.kind !== 'capsule' || bottomEdge(to) > box.y || to.x < rightEdge(box) + 18) return undefined;
+  const [start, end] = [rightOf(box), leftOf(to)];
+  const x = start[0] + Math.min(16, (end[0] - start[0]) / 2);
+  const corner: Point = [x, end[1]];
+  return {
+    path: pathOf([start, [x, start[1]], corner, end]),
+    middle: [x, (start[1] + end[1]) / 2],
+    tip: [corner, end],
+  };
+}
 
 function routeOf(from: Shape, to: Shape, shapes: readonly Shape[]): Route | undefined {
   const across = Math.max(to.x - rightEdge(from), from.x - rightEdge(to));
