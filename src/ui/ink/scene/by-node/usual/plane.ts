@@ -64,7 +64,7 @@ export function planeOf(brush: NodeBrush, width: number, isBoxed: boolean): Plan
 }
 
 /** The only copy of a component is drawn as the component, so it lends it its marks and its switch. */
-export function asDrawn(component: Component, { scene }: NodeBrush): Thing {
+function asDrawn(component: Component, { scene }: NodeBrush): Thing {
   const marked = component.copies.find(({ key }) => emphasisOf(key, scene));
   return marked && !emphasisOf(component.key, scene) ? { ...component, key: marked.key } : component;
 }
