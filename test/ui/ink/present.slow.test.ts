@@ -161,7 +161,9 @@ describe('a talk', () => {
     talk.press(right);
     expect(talk.screen()).toMatch(/nobody asked for pods *\n.*░ +3/);
     talk.press(' ');
-    await talk.sees(/What do you suspect\?[\s\S]*web 0\/0[\s\S]*✓ nobody asked for pods[\s\S]*3 of 8 were right/);
+    await talk.sees(
+      /What do you suspect\?[\s\S]*Deployment web.*0\/0[\s\S]*✓ nobody asked for pods[\s\S]*3 of 8 were right/,
+    );
   });
 
   test('after improvising, the forward key brings back the cluster and the page', async () => {
@@ -181,7 +183,7 @@ describe('a talk', () => {
     await talk.goTo(() => talk.layout() === 'command');
     await talk.sees('UP-TO-DATE');
     expect(talk.screen()).toMatch(
-      /broken on purpose[\s\S]*web 0\/0[\s\S]*A website should run[\s\S]*\$ kubectl get deployment web/,
+      /broken on purpose[\s\S]*Deployment web.*0\/0[\s\S]*A website should run[\s\S]*\$ kubectl get deployment web/,
     );
     talk.press('i');
     await talk.run('kubectl get pods -n kube-system');

@@ -2,7 +2,7 @@
 
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { isTrouble } from '../../pictures/facts/thing.ts';
-import type { ByNodeScene } from '../../pictures/scene/cluster-scene.ts';
+import { type ByNodeScene, noAttention } from '../../pictures/scene/cluster-scene.ts';
 import { rowsInSight } from '../../tutor/modes/home/lists/list.ts';
 import { websiteKeyOf } from '../../tutor/modes/website/website-key.ts';
 import { websiteSpeed } from '../../tutor/modes/website/website-world.ts';
@@ -76,6 +76,7 @@ function pictureRows({ cluster, state, text, theme }: TerminalModel, width: numb
     objects: [],
     askedDetails: [],
     furtherDetails: [],
+    attention: noAttention,
     notes: [],
   }));
   // A click on a name would open the X-ray, which this screen does not have.

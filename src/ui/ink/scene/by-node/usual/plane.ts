@@ -7,7 +7,17 @@ import { type Area, middleOf } from '../../../shapes.ts';
 import { type Block, boxed, lines, total } from '../../parts/block.ts';
 import { controlsOn } from '../../parts/controls.ts';
 import { edgeOf, emphasisOf, markOf, nameOf, stateOf, stateStyles } from '../../parts/look.ts';
-import { firstThatFits, isEmpty, opening, type Phrase, separated, space, span, widthOf } from '../../parts/phrase.ts';
+import {
+  firstThatFits,
+  isEmpty,
+  opening,
+  type Phrase,
+  restyled,
+  separated,
+  space,
+  span,
+  widthOf,
+} from '../../parts/phrase.ts';
 import { signsOf } from '../../parts/pods.ts';
 import { connect, wayAlong } from '../flights.ts';
 import { signOfCopy, signOfThing } from '../signs.ts';
@@ -79,7 +89,9 @@ export function labelOf(component: Component, brush: NodeBrush, isFramed = false
   const mark = markOf(drawn, brush.scene);
   const isWell = !isTrouble(component) && !component.isMissing;
   const sign = isEmpty(mark) && !isWell ? [span(signOfThing(component), stateStyles[component.health])] : mark;
-  return separated([sign, nameOf(drawn, brush.scene, { isFramed })]);
+  const name = nameOf(drawn, brush.scene, { isFramed });
+  const isRed = component.health === 'broken' && !emphasisOf(drawn.key, brush.scene);
+  return separated([sign, isRed ? restyled(name, 'bold', 'bad') : name]);
 }
 
 /** The word of a component that is not well, unless a note says more. */
