@@ -95,6 +95,16 @@ describe('a Service', { timeout: 60_000 }, () => {
     expect([backends(), (await look()).wires, rowsOf((await look()).thing())]).toEqual([[], [], ['web.example']]);
   });
 
+  test('has broken wires to pods that listen on another port, and none where its policy wants a local pod', async () => {
+    const { look, run } = await open('workers: 2');
+    const lesson = lessonOf(['pod/client', 'deployment/web'], [reach]);
+    await run(10, 'kubectl cordon node-1', web, client, `${expose} --target-port=81`);
+    expect((await look(lesson)).wires).toEqual(['client → web', 'web ✗ web-', 'web ✗ web-']);
+    await run(5, `kubectl patch service web -p '{"spec":{"internalTrafficPolicy":"Local"}}'`);
+    const local = await look(lesson);
+    expect([local.wires, local.thing().word]).toEqual([['client → web'], 'no endpoints on node-1']);
+  });
+
   test.each(['iptables', 'nftables'])('keeps the wire of a stale rule of %s', async (mode) => {
     const { look, run } = await open('workers: 2');
     const proxies = 'kubectl -n kube-system';
@@ -155,6 +165,9 @@ describe('a visitor', { timeout: 60_000 }, () => {
     expect(visitor).toMatchObject({ answer: 'Menu 2.0', count: (before.visitor?.count ?? 0) + 30 });
     expect(stripOf(visitor, 40)).toMatch(/^1{10}[12x]+2{10}$/);
     expect((await look(lessonOf(['deployment/web']))).visitor?.name).toBe('visitor');
+    const { subject } = await look(lessonOf(['deployment/web']));
+    const later = subject.focus && { ...subject.focus, beganAtUs: subject.world.now };
+    expect(callersOf({ ...subject, focus: later })).toEqual([]);
     expect((await look(lessonOf(['deployment/other']))).callers).toEqual([]);
     expect((await look(lessonOf(['deployment/web']), true)).callers).toEqual([]);
     const secret = await look(lessonOf(['pod/visitor', 'service/web']), true);

@@ -22,6 +22,8 @@ import { trafficWords } from './words.ts';
 
 export interface Caller {
   readonly visitor: Visitor;
+  /** A machine, or the target of a pod. */
+  readonly from: string;
   /** The node whose rules its requests take; empty if it has none. */
   readonly node: string;
   /** The targets that it calls, in the order of a request: a name in DNS, a Gateway, an Ingress, a Service or a pod. */
@@ -62,7 +64,7 @@ function callerOf(subject: Subject, sender: Sender): Caller {
     answer: result?.answer ?? '',
   };
   const node = focus?.isSecret ? '' : nodeOf(world, sender, result?.request ?? url);
-  return { visitor, node, way, requests, loss: focus?.isSecret ? undefined : result?.loss };
+  return { visitor, from, node, way, requests, loss: focus?.isSecret ? undefined : result?.loss };
 }
 
 /** A strip that ends otherwise than the result would contradict it. */

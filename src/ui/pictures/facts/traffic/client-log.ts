@@ -49,11 +49,6 @@ export function clientLinesOf(world: World, client: string, most: number): Clien
     .slice(-most);
 }
 
-/** Whether a process is the client itself, and not a command that somebody runs beside it. */
-export function isOfClient(client: string, { log, program }: Readonly<Record<'log' | 'program', string>>): boolean {
-  return client === 'laptop' ? program === 'visitors' : log.startsWith(directoryOf(client));
-}
-
 function logsOf(world: World, client: string) {
   if (client === 'laptop') return [visitorsLog(world)];
   const directory = directoryOf(client);

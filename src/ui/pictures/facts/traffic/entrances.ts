@@ -85,6 +85,7 @@ function stateOfService({ entries, language, world }: Subject, service: Service,
     const isExplained = podsPickedBy(world, service).length > 0;
     return (isNew(world, service) ? working : isExplained ? warning : broken)(words.endpoints(0));
   }
+  if (rules === 'localOnly') return warning(words.on(words.endpoints(0), node));
   const isComing = isNew(world, service) && followsApi(world, node);
   if (rules === 'missing' && !isComing) return broken(words.on(words.noRule, node));
   return caller && callsOldAddress(world, caller) ? broken(words.otherAddress) : good(words.endpoints(count));

@@ -85,6 +85,12 @@ function recordsOf(subject: Subject, callers: readonly Caller[]): Detail[] {
   });
 }
 
+/** Whether the Service of DNS has a Ready pod that really runs. */
+export function answersNames(world: World): boolean {
+  const running = podsThatRun(world.kernel.state);
+  return endpointsOf(world, dnsService).some(({ isReady, node, pod }) => isReady && running.has(`${node} ${pod}`));
+}
+
 /** While the cause is secret, only the status of its pods shows. */
 function stateOfDns(subject: Subject): State & Pick<Thing, 'isMissing'> {
   const { focus, language, world } = subject;

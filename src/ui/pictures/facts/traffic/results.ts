@@ -1,17 +1,13 @@
 /** The result of a visitor's last request: that of a goal, or a real one, for as long as it says something about the present. */
 
 import { unseen } from '../../../../lessons/goals/goal-state.ts';
-import { fullTarget } from '../../../../lessons/run/moments/target.ts';
 import { isChange } from '../../../../sim/cluster/input-effect.ts';
 import { hasFailed, type Way } from '../../../../sim/cluster/observe/requests/ways.ts';
 import type { Input, World } from '../../../../sim/cluster/world.ts';
 import { isCommand } from '../../../../sim/kernel/recorded-calls.ts';
 import { text } from '../../../../sim/lib/fields.ts';
-import { SECOND } from '../../../../sim/lib/units.ts';
 import type { Subject } from '../../subject/subject.ts';
-import { podsOfEntry } from '../../subject/workloads.ts';
 import { isBuilding } from '../objects/status.ts';
-import { secondsSince } from '../pods/ages.ts';
 import { answerOf, headlineOf, withoutSecret } from './page.ts';
 import {
   destinationOf,
@@ -25,8 +21,8 @@ import {
   textOfOutcome,
 } from './requests.ts';
 import { isRoute, isService, targetsOfUrl } from './routes.ts';
-import type { Sender } from './senders.ts';
-import { endpointsOf } from './services.ts';
+import { isFrom, type Sender } from './senders.ts';
+import { endpointsOf, readySinceUs } from './services.ts';
 import { trafficWords } from './words.ts';
 
 export interface Result {
@@ -85,12 +81,6 @@ function isOutlived(subject: Subject, sender: Sender, way: Way): boolean {
   return service !== undefined && server?.pod !== undefined && !ready.some(({ ip }) => ip === destinationOf(way));
 }
 
-function readySinceUs(world: World, target: string): number {
-  const ready = podsOfEntry(world, target)[0]?.status?.conditions?.find(({ type }) => type === 'Ready');
-  // The API rounds its times down to a second.
-  return world.now - (secondsSince(world, ready?.lastTransitionTime) - 1) * SECOND;
-}
-
 function resultOfWay({ focus, language, world }: Subject, sender: Sender, way: Way, isLoggedWell: boolean): Result {
   const isWell = !hasFailed(way) && isLoggedWell;
   const code = isWell || hasFailed(way) ? outcomeOf(way) : 'wrongPage';
@@ -120,7 +110,7 @@ function resultOfGoals(subject: Subject, { from, url, way }: Sender): Result | u
   const goals = Object.entries(focus?.lesson.goals ?? {}).flatMap(([id, { predicate }]) => {
     const state = focus?.goals[id] ?? unseen;
     const isSent = state.wasOpen || state.since !== undefined;
-    const isOwn = 'from' in predicate && [predicate.from, fullTarget(predicate.from)].includes(from);
+    const isOwn = 'from' in predicate && isFrom(predicate, from);
     return isOwn && isSent && (url ?? predicate.to) === predicate.to ? { predicate, state } : [];
   });
   const onWay = goals.filter(({ predicate }) => way.includes(targetsOfUrl(world, predicate.to, from).at(-1) ?? ''));
@@ -133,14 +123,22 @@ function resultOfGoals(subject: Subject, { from, url, way }: Sender): Result | u
     const code = isWell ? status : (state.outcome ?? 'fails');
     const page = isWell && predicate.kind === 'reach' && !focus?.isSecret ? (predicate.says ?? '') : '';
     const answer = headlineOf(withoutSecret(world, page));
-    return { ...own, code, word: textOfOutcome(code, words), answer, loss: isWell ? undefined : lossOfGoal(code, way) };
+    return {
+      ...own,
+      code,
+      word: textOfOutcome(code, words),
+      answer,
+      loss: isWell ? undefined : lossOfGoal(world, code, way),
+    };
   });
   return results.find(({ isWell }) => !isWell) ?? results[0];
 }
 
 /** A goal sends its request in a copy of the cluster, which leaves only its outcome. */
-function lossOfGoal(outcome: Outcome, way: readonly string[]): Loss | undefined {
+function lossOfGoal(world: World, outcome: Outcome, way: readonly string[]): Loss | undefined {
   const service = way.find(isService);
   if (way.some(isRoute) && service !== undefined && outcome === 503) return { to: service };
-  return outcome === 'refused' || outcome === 'unknownName' ? lossByOutcome(outcome, way) : undefined;
+  // With endpoints, it may be a pod that has refused it.
+  const isEmpty = service === undefined || !endpointsOf(world, service).some(({ isReady }) => isReady);
+  return (outcome === 'refused' && isEmpty) || outcome === 'unknownName' ? lossByOutcome(outcome, way) : undefined;
 }

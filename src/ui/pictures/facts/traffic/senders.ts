@@ -5,9 +5,12 @@ import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/obje
 import type { Way } from '../../../../sim/cluster/observe/requests/ways.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { isCommand } from '../../../../sim/kernel/recorded-calls.ts';
+import { SECOND } from '../../../../sim/lib/units.ts';
 import { all, targetOf } from '../../subject/objects.ts';
+import { serviceNamed } from '../../subject/services.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { isOfSystem, podsOfEntry, workloadKindOf } from '../../subject/workloads.ts';
+import { secondsSince } from '../pods/ages.ts';
 import { endsOf, recentWays, samplesOf, senderOf, targetsOfWay } from './requests.ts';
 import { isName, isRoute, isService, targetsOfUrl } from './routes.ts';
 import { backendsOf, boxOfPod, picks } from './services.ts';
@@ -46,16 +49,32 @@ export function sendersOf(subject: Subject): Sender[] {
 /** Each stands in `picture` before what it calls. */
 function namedSenders(subject: Subject): Named[] {
   const { entries, world } = subject;
+  // After `machines`, pods are named for their places.
+  if (entries[0] === 'machines') return [];
   const starts = entries.flatMap((_, index) => (isSenderAt(subject, index) ? index : []));
   return starts.map((start, at) => {
     const [first = '', ...rest] = entries.slice(start, starts[at + 1]);
     const from = first.includes('/') ? fullTarget(first) : first;
     const listed = rest.flatMap((entry) => targetsOfEntry(subject, entry, from));
     const end = listed.findIndex((target) => !isName(target) && !isRoute(target) && !target.startsWith('gateway/'));
-    const way = end < 0 ? listed : listed.slice(0, end + 1);
+    const way = withServiceOfGoal(subject, from, end < 0 ? listed : listed.slice(0, end + 1));
     const behind = listed.filter(isService).flatMap((service) => backendsOf(world, service));
-    return { from, url: rest.find((entry) => entry.includes('://')), way, listed: [...listed, ...behind] };
+    return { from, url: rest.find((entry) => entry.includes('://')), way, listed: [...listed, ...way, ...behind] };
   });
+}
+
+/** The entries may leave out the Service through which a goal calls a workload. */
+function withServiceOfGoal({ focus, world }: Subject, from: string, way: readonly string[]): readonly string[] {
+  if (focus?.isSecret || way.some((target) => isService(target) || isRoute(target))) return way;
+  const [service] = Object.values(focus?.lesson.goals ?? {})
+    .flatMap(({ predicate }) => ('from' in predicate && isFrom(predicate, from) ? predicate.to : []))
+    .flatMap((url) => targetsOfUrl(world, url, from))
+    .filter((target) => serviceNamed(world, target));
+  return service === undefined ? way : [...way.filter((target) => !isWorkloadOrPod(target)), service];
+}
+
+export function isFrom(goal: { readonly from: string }, from: string): boolean {
+  return [goal.from, fullTarget(goal.from)].includes(from);
 }
 
 function isSenderAt({ entries, focus, world }: Subject, index: number): boolean {
@@ -155,6 +174,10 @@ function isShown({ entries, focus, world }: Subject, way: Way): boolean {
   // A name with a typo is no subject, but a Service that was deleted under its callers is one.
   if (isCommand(way.from) && !objectNamed(world.kernel.state, callee)) return false;
   if (!focus || focus.lesson.demo || entries.includes('stage')) return true;
+  // A client that belongs to the lesson appears when its text introduces it.
+  const [pod] = isCommand(way.from) ? [] : podsOfEntry(world, senderOf(way));
+  const ageUs = secondsSince(world, pod?.metadata.creationTimestamp) * SECOND;
+  if (world.now - ageUs + SECOND < (focus.beganAtUs ?? 0)) return false;
   const subjects = entries.flatMap((entry) =>
     entry.startsWith('pods/') ? podsOfEntry(world, entry).map((pod) => boxOfPod(world, pod)) : fullTarget(entry),
   );

@@ -4,9 +4,11 @@ import { isOver, partsOfTarget } from '../../../../sim/cluster/observe/objects.t
 import type { World } from '../../../../sim/cluster/world.ts';
 import { matchesSelector, selectorOfMap } from '../../../../sim/k8s/api/selector.ts';
 import type { Pod, Service, StringMap } from '../../../../sim/k8s/api/types.ts';
+import { SECOND } from '../../../../sim/lib/units.ts';
 import { all, named, targetOf } from '../../subject/objects.ts';
 import { serviceNamed } from '../../subject/services.ts';
-import { ownerOf, templateOf, workloadsIn } from '../../subject/workloads.ts';
+import { ownerOf, podsOfEntry, templateOf, workloadsIn } from '../../subject/workloads.ts';
+import { secondsSince } from '../pods/ages.ts';
 
 export interface Endpoint {
   readonly ip: string;
@@ -59,6 +61,13 @@ export function endpointsOf(world: World, target: string): Endpoint[] {
       return { ip, pod, node: nodeName, isReady: conditions?.ready !== false };
     });
   return [...new Map(endpoints.map((endpoint) => [endpoint.pod ?? endpoint.ip, endpoint])).values()];
+}
+
+/** The latest time at which a Ready pod may have become so. */
+export function readySinceUs(world: World, target: string): number {
+  const ready = podsOfEntry(world, target)[0]?.status?.conditions?.find(({ type }) => type === 'Ready');
+  // The API rounds its times down to a second.
+  return world.now - (secondsSince(world, ready?.lastTransitionTime) - 1) * SECOND;
 }
 
 function hasSelector({ spec }: Service): boolean {

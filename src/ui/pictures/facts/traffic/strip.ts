@@ -74,11 +74,11 @@ function requestOfLine({ at, isAnswered, isSlow }: ClientLine): Request {
 
 function waitingOf({ kernel: { state }, now }: World, from: string): Request[] {
   return waysOf(state).flatMap((way): Request[] => {
-    if (way.endedAt !== undefined || way.port === 0 || now - way.at <= slackUs || senderOf(way) !== from) return [];
+    if (way.endedAt !== undefined || now - way.at <= slackUs || senderOf(way) !== from) return [];
     const process = state.processes.get(way.from.process);
     const isRunning = process?.paused === false && process.exitCode === undefined && !isCommand(way.from);
     // A connection to a database stays open while it is used.
-    const isOpen = way.server !== undefined && !('path' in way.asked);
+    const isOpen = way.server !== undefined && !('path' in way.asked) && way.port !== 0;
     return isRunning && !isOpen ? [{ startUs: way.at, endUs: now, outcome: 'failed' }] : [];
   });
 }

@@ -1,18 +1,20 @@
 /** The links that a request would take now, and the requests that have just taken them. */
 
 import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
-import { processOf } from '../../../../sim/cluster/observe/processes.ts';
+import { serviceIndexOf } from '../../../../sim/cluster/observe/packets/services.ts';
+import { portsOfPod, processOf } from '../../../../sim/cluster/observe/processes.ts';
 import { hasFailed } from '../../../../sim/cluster/observe/requests/ways.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { isCut } from '../../../../sim/kernel/network/network.ts';
 import { targetOf } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
+import { isPod } from '../pods/ages.ts';
 import { broken, good, type Link, type Pod, type State, type Thing, type Trip, unrevealed, warning } from '../thing.ts';
 import { calleesOf } from './callees.ts';
 import type { Caller } from './callers.ts';
 import { type End, endsOf } from './ends.ts';
 import { faultOfRule, whyUnserved } from './entrances.ts';
-import { namesIn, nameThingOf, publicAddressesOf } from './names.ts';
+import { answersNames, namesIn, publicAddressesOf } from './names.ts';
 import { destinationOf, isLost, lastLegOf } from './requests.ts';
 import { isName, isRoute, isService, rulesOf, serviceAt } from './routes.ts';
 import { type Wire, type Wiring, wiringOf } from './wires.ts';
@@ -30,6 +32,8 @@ export interface Traffic {
 /** A request is drawn for this long after it ended, or after it began if it is still waiting. */
 const tripUs = 1_500_000;
 const mostTrips = 8;
+/** Finding the open ports of a pod looks at all processes. */
+const mostExamined = 12;
 /** A wire is broken for this long after the latest request over it was lost. */
 const blamedUs = 10_000_000;
 
@@ -49,7 +53,7 @@ export function trafficOf(subject: Subject, callers: readonly Caller[], targets:
   const wires = services.flatMap(({ ends, key, wiring }) =>
     wiring.wires.flatMap((wire) => {
       const end = ends.get(wire.ip);
-      return end ? link(key, end.key, stateOfWire(subject, wiring, wire, end)) : [];
+      return end ? link(key, end.key, stateOfWire(subject, key, wiring, wire, end)) : [];
     }),
   );
   const others = [
@@ -112,26 +116,38 @@ function linksFrom(subject: Subject, from: string, callers: readonly Caller[]): 
 function reachedByName(subject: Subject, name: string, callers: readonly Caller[]): string[] {
   const { world } = subject;
   const following = callers.flatMap(({ way }) => (way.includes(name) ? (way[way.indexOf(name) + 1] ?? []) : []));
-  if (name === 'dns') {
-    const { health } = nameThingOf(subject, name, callers);
-    return health === 'good' || health === 'warning' ? [...following, ...namesIn(subject, callers).keys()] : [];
-  }
+  if (name === 'dns') return answersNames(world) ? [...following, ...namesIn(subject, callers).keys()] : [];
   const addresses = publicAddressesOf(world, name.slice(name.lastIndexOf('/') + 1)) ?? [];
   const services = addresses.flatMap((ip) => serviceAt(world, ip, '') ?? []).map(targetOf);
   return [...services, ...(services.length > 0 ? following.filter((target) => !isService(target)) : [])];
 }
 
 /** A rule that is up to date may still lead to a machine without power, over a cut link, or to a pod that does not answer. */
-function stateOfWire({ language, world }: Subject, { caller }: Wiring, wire: Wire, { isGone, node }: End): State {
+function stateOfWire({ language, world }: Subject, service: string, wiring: Wiring, wire: Wire, end: End): State {
+  const [{ caller }, { isGone, node }] = [wiring, end];
   const { hosts, network } = world.kernel.state;
   const words = trafficWords[language];
   if (isGone) return broken(words.gone);
   if (hosts.get(node)?.powered === false) return broken(words.noPower);
   if (wire.isBlocked) return broken(words.blocked);
+  const isSuspect = caller?.visitor.health === 'broken' && wiring.wires.length <= mostExamined;
+  if (isSuspect && isClosed(world, service, end.key)) return broken(words.refused);
   const last = caller?.requests.findLast((way) => destinationOf(way) === wire.ip);
   const hasLost = last && isLost(lastLegOf(last)) && world.now - (last.endedAt ?? world.now) < blamedUs;
   if (hasLost || (caller?.node && isCut(network, caller.node, node))) return broken(words.noAnswer);
   return wire.isStale ? warning(words.oldRules) : good('');
+}
+
+/** Whether the pod listens on none of the ports to which the Service sends. */
+function isClosed(world: World, service: string, target: string): boolean {
+  const { state } = world.kernel;
+  const pod = objectNamed(state, target);
+  if (!isPod(pod) || pod.spec.hostNetwork) return false;
+  const ports = (serviceIndexOf(state).ports.get(service.slice('service/'.length)) ?? []).flatMap(({ endpoints }) =>
+    endpoints.filter(({ ip }) => ip === pod.status?.podIP),
+  );
+  const open = portsOfPod(state, pod);
+  return ports.length > 0 && !ports.some(({ port }) => open.includes(port));
 }
 
 function tripsOf(world: World, { requests, visitor, way: stops }: Caller, ends: ReadonlyMap<string, End>): Trip[] {
@@ -151,7 +167,7 @@ function proxyOn({ language, world }: Subject, node: string, wiring: Wiring | un
   const id = `${node}/kube-proxy`;
   const process = processOf(world.kernel.state, id);
   const word = !process ? words.down : process.paused ? words.frozen : undefined;
-  const states = { current: good(words.upToDate), missing: broken(words.noRule), stale: broken(words.oldRules) };
+  const fault = wiring?.rules === 'missing' ? words.noRule : wiring?.rules === 'stale' ? words.oldRules : undefined;
   return {
     key: `rules/${node}`,
     id,
@@ -159,6 +175,6 @@ function proxyOn({ language, world }: Subject, node: string, wiring: Wiring | un
     kind: 'kube-proxy',
     name: node,
     details: word === undefined ? [] : [{ kind: 'remark', name: '', value: '', word, health: 'broken' }],
-    ...(wiring?.rules ? states[wiring.rules] : unrevealed),
+    ...(fault ? broken(fault) : wiring?.rules ? good(words.upToDate) : unrevealed),
   };
 }

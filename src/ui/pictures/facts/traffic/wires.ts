@@ -11,15 +11,15 @@ import { hostsOf } from '../../subject/hosts.ts';
 import { textAt, valuesAt } from '../../subject/objects.ts';
 import { podsOfEntry } from '../../subject/workloads.ts';
 import type { Caller } from './callers.ts';
-import { endpointsOf } from './services.ts';
+import { type Endpoint, endpointsOf, readySinceUs } from './services.ts';
 
 export interface Wiring {
   /** The first caller of the Service. */
   readonly caller: Caller | undefined;
   /** The addresses that get its requests. */
   readonly wires: readonly Wire[];
-  /** On the caller's node; undefined if the wires are the endpoints. */
-  readonly rules: 'current' | 'missing' | 'stale' | undefined;
+  /** On the caller's node; undefined if the wires are the endpoints. `localOnly`: the traffic policy wants an endpoint there, and it has none. */
+  readonly rules: 'current' | 'localOnly' | 'missing' | 'stale' | undefined;
 }
 
 export interface Wire {
@@ -33,6 +33,7 @@ export interface Wire {
 /** Following a packet through the rules takes a time that grows with the square of their number. */
 const mostFollowed = 120;
 const mostPorts = 4;
+const settlingUs = 2_000_000;
 
 export function wiringOf(world: World, target: string, callers: readonly Caller[]): Wiring {
   const { state } = world.kernel;
@@ -59,26 +60,33 @@ export function wiringOf(world: World, target: string, callers: readonly Caller[
       isBlocked: verdict !== undefined,
     }));
     const isStale = wires.length !== wanted.length || wires.some((wire) => wire.isStale);
-    return { wires, isStale, isMissing: choices.length === 0 && verdict === undefined };
+    return { wires, isStale, isWanted: wanted.length > 0, isMissing: choices.length === 0 && verdict === undefined };
   });
   const wires = [...new Map(ways.flatMap((way) => way.wires).map((wire) => [wire.ip, wire])).values()];
   if (ways.every(({ isMissing }) => isMissing)) return { caller, wires, rules: 'missing' };
   // A kube-proxy that follows the API needs up to a second, which is no fault.
   if (ways.some(({ isStale }) => isStale) && !followsApi(world, caller.node)) return { caller, wires, rules: 'stale' };
+  if (wires.length === 0 && endpoints.some((endpoint) => isSettled(world, endpoint)))
+    return { caller, wires, rules: ways.some(({ isWanted }) => isWanted) ? 'missing' : 'localOnly' };
   return { caller, wires: wires.map((wire) => ({ ...wire, isStale: false })), rules: 'current' };
 }
 
+/** Whether kube-proxy has had the time to write its rule. */
+function isSettled(world: World, { isReady, pod }: Endpoint): boolean {
+  return isReady && (pod === undefined || world.now - readySinceUs(world, pod) > settlingUs);
+}
+
 /** A new connection to each port. The rules of a deleted Service may be left, at the address that it had. */
-function attemptsOf(world: World, target: string, { node, requests, visitor }: Caller) {
+function attemptsOf(world: World, target: string, { from: caller, node, requests }: Caller) {
   const { state } = world.kernel;
   const service = storedObject(state, target)?.object;
-  const [pod] = visitor.key.includes('/') ? podsOfEntry(world, visitor.key) : [];
-  const isOutside = !pod && visitor.key !== node;
+  const [pod] = caller.includes('/') ? podsOfEntry(world, caller) : [];
+  const isOutside = !pod && caller !== node;
   const last = requests.at(-1);
   const ip = isOutside ? state.hosts.get(node)?.ip : service ? textAt(service, 'spec.clusterIP') : last?.ip;
   if (!ip || ip === 'None' || (pod && !pod.status?.podIP)) return [];
   const ports = service ? valuesAt(service, 'spec.ports') : [{ port: last?.port, nodePort: last?.port }];
-  const from = { host: node, fromHost: isOutside ? visitor.key : node, ip };
+  const from = { host: node, fromHost: isOutside ? caller : node, ip };
   const fromPodIp = pod?.spec.hostNetwork ? undefined : pod?.status?.podIP;
   return ports.slice(0, mostPorts).flatMap((each) => {
     const port = Number(textAt(each, isOutside ? 'nodePort' : 'port'));
