@@ -88,6 +88,12 @@ test('a pod that outlives its kubelet says so', () => {
     expect(textOf(scene, 78, 16, { isLarge }).match(/still running|Running/g)).toEqual(['still running']);
 });
 
+test('a deleted pod is a trouble only while a rule leads to it', () => {
+  const scene = website([[web('j424v', 'gone')]]);
+  expect(textOf(scene, 78, 16)).toContain('✗ web-…j424v');
+  expect(textOf({ ...scene, links: [] }, 78, 16)).toContain('◌ web-…j424v');
+});
+
 test('a heartbeat lights no line', () => {
   const scene = website();
   const busy = new Set(['node-1/kubelet>cp-1/kube-apiserver']);

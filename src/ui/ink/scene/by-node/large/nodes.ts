@@ -15,6 +15,7 @@ import {
   writeLabel,
 } from '../../../shapes.ts';
 import { stateStyles, styleOfRevision } from '../../parts/look.ts';
+import { wiresOf } from '../links.ts';
 import { namesOfPart, signOfThing, withTroubleKept, worstOf } from '../signs.ts';
 import type { Sketch } from '../sketch.ts';
 import { isLit, labelStyleOf, lookOf } from './look.ts';
@@ -26,7 +27,7 @@ export interface NodeRows {
   readonly parts: number;
 }
 
-const widestTile = 15;
+const widestTile = 16;
 const widestPart = cells('✗containerd ');
 /** More pods than this are too narrow for their names, and are counted. */
 const mostNamedPods = 3;
@@ -61,7 +62,12 @@ function drawPods(sketch: Sketch, node: NodeBox, whole: Area, needsGap: boolean)
   const { listed, total } = node.pods;
   const fits = total <= listed.length && listed.length <= whole.width / 2;
   const space = fits ? whole : { ...whole, width: whole.width - cells(`+${total}`) };
-  const pods = withTroubleKept(listed, space.width / 2);
+  const isStale = ({ key, lifecycle }: Pod) =>
+    lifecycle === 'gone' && !node.isMissing && wiresOf(sketch.scene).some((wire) => wire.to === key && isTrouble(wire));
+  const pods = withTroubleKept(
+    listed.map((pod): Pod => (isStale(pod) ? { ...pod, health: 'broken' } : pod)),
+    space.width / 2,
+  );
   // A node without power says so for all its pods.
   const hasWords = !node.isMissing && pods.some((pod) => captionOf(pod).word !== '');
   const hasCaption = space.height > 1 && (total > mostNamedPods || hasWords);
