@@ -179,11 +179,6 @@ export function pathOf(points: readonly Point[], radius = 9): string {
   return parts.join('');
 }
 
-/** Continues a path with a curve that leaves and arrives vertically. @param bendY  where it has done most of its way across */
-export function curveTo(from: Point, to: Point, bendY = (from[1] + to[1]) / 2): string {
-  return `L${rounded(from)}C${rounded([from[0], bendY + (bendY - from[1]) / 3])} ${rounded([to[0], bendY - (bendY - from[1]) / 3])} ${rounded(to)}`;
-}
-
 /** @returns the path of a curve that leaves and arrives in one direction, vertically or horizontally */
 export function curve(from: Point, to: Point, isVertical: boolean): string {
   const [x, y] = [(from[0] + to[0]) / 2, (from[1] + to[1]) / 2];

@@ -1,6 +1,6 @@
 /** Draws the arrangement by owner: groups, in which requests come from above and pass from tier to tier. */
 import { isFault, type Link } from '../../../pictures/facts/thing.ts';
-import type { ByOwnerScene } from '../../../pictures/scene/cluster-scene.ts';
+import { type ByOwnerScene, type Group, thingsOfGroup } from '../../../pictures/scene/cluster-scene.ts';
 import type { Drawing, Shape } from '../../frame/drawing.ts';
 import type { DrawingRoom } from '../room.ts';
 import { drawingOf, fitScene } from '../shapes/fit.ts';
@@ -9,7 +9,14 @@ import { groupsPiece } from './groups.ts';
 import { podsIn } from './owner.ts';
 
 export function drawByOwner(scene: ByOwnerScene, room: DrawingRoom): Drawing {
-  const { context, piece, zoom } = fitScene(scene, room, (each, size) => groupsPiece(each, scene.groups, size));
+  const fitted = (groups: readonly Group[]) =>
+    fitScene(scene, room, (each, size) => groupsPiece(each, groups, scene.groups, size));
+  const whole = fitted(scene.groups);
+  const drawn = scene.groups.filter((group) =>
+    thingsOfGroup(group).some(({ key }) => shapeAt(whole.piece.shapes, key)),
+  );
+  // The groups that stay get the room of those that are left out.
+  const { context, piece, zoom } = drawn.length < scene.groups.length ? fitted(drawn) : whole;
   const { flights, signs, wires } = wiringOf({ ...context, scene: withStandIns(scene, piece.shapes) }, piece.shapes);
   return { ...drawingOf({ ...piece, shapes: [...piece.shapes, ...signs] }), zoom, wires, flights };
 }

@@ -16,8 +16,11 @@ const leastTier = { width: 100, height: 38 };
 const namedPodArea = { large: 30_000, small: 11_000 };
 const fewPods = 8;
 
-/** @returns the first arrangement that fits, or else a piece that is too large */
-export function groupsPiece(context: Context, groups: readonly Group[], room: Size): Piece {
+/**
+ * @param all  the groups of the scene. The tiers that are left out are counted
+ * @returns    the first arrangement that fits, or else a piece that is too large
+ */
+export function groupsPiece(context: Context, groups: readonly Group[], all: readonly Group[], room: Size): Piece {
   const isPoorest = context.level.pods === 'counts';
   const selections = isPoorest ? everFewer(groups) : [groups];
   const last = isPoorest ? selections.at(-1) : undefined;
@@ -26,7 +29,7 @@ export function groupsPiece(context: Context, groups: readonly Group[], room: Si
     for (const form of formsOf(context).filter((each) => shown === last || mayFit(context, shown, each, room)))
       for (let columns = 1; columns <= Math.min(shown.length, mostColumns); columns++) {
         piece = inColumns({ ...context, form }, shown, columns, room.width);
-        const left = tiersIn(groups) - tiersIn(shown);
+        const left = tiersIn(all) - tiersIn(shown);
         const more = left > 0 ? text(drawingWords[context.scene.language].more(left), 'text') : nothing;
         piece = stack([piece, loose('more tiers', more)], 2);
         if (piece.width <= room.width && piece.height <= room.height) return piece;

@@ -104,7 +104,7 @@ export function stack(pieces: readonly Piece[], gap: number, alignment: Alignmen
 }
 
 /** Anchors the texts at the piece's left edge there, so that they line up in every typeface. */
-export function flushLeft(piece: Piece): Piece {
+function flushLeft(piece: Piece): Piece {
   const isAtEdge = ({ anchor, font, text: line, x }: Label) => anchor === 'middle' && x === widthOf(line, font) / 2;
   return {
     ...piece,

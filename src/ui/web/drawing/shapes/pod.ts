@@ -39,7 +39,7 @@ export interface PodOptions {
   readonly showsGroup?: boolean;
 }
 
-export function podPiece(context: Context, pod: Pod, { isListed = false, showsGroup = false }: PodOptions = {}): Piece {
+function podPiece(context: Context, pod: Pod, { isListed = false, showsGroup = false }: PodOptions = {}): Piece {
   const { group, lifecycle, name, revision } = pod;
   const size = tiles[formOf(context)];
   const hasName = context.level.pods === 'names';

@@ -56,7 +56,7 @@ export function visitorPiece(context: Context, visitor: Visitor, width = context
 }
 
 /** A cell has the number of its revision or a sign, so that its colour is not needed. */
-export function stripPiece(visits: readonly Visit[], width: number): Piece {
+function stripPiece(visits: readonly Visit[], width: number): Piece {
   const cells = shownVisits(visits, width).map(({ outcome, revision }) => {
     const hue = outcome === 'answered' ? hueOf(revision) : '';
     const signs = {
