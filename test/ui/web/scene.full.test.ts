@@ -68,5 +68,5 @@ inBrowser('on a phone, the scene keeps its room after a command, and a pod glide
   const pod = await page.locator('.pod.ready').first().elementHandle();
   await page.locator('.sc-link').tap();
   await page.locator('.drawing .a-node').first().waitFor();
-  expect(await pod?.evaluate((shape) => shape.isConnected)).toBe(true);
+  expect(await pod?.isVisible()).toBe(true);
 });
