@@ -495,7 +495,7 @@ inBrowser('a low embed loads when it comes into sight, opens at its step, and st
   expect(page.workers()).toEqual([]);
   await page.locator('iframe').scrollIntoViewIfNeeded();
   await reader.sees('3/3');
-  await frame.locator('.pc-step').last().click();
+  await frame.locator('.control-step').last().click();
   await reader.sees(/--replicas=4\s+deployment.apps\/web scaled/);
   await page.locator('input:focus').waitFor();
   await page.goto(`${tutor}en/learn/first-look.html`);

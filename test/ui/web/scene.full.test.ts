@@ -57,7 +57,7 @@ inBrowser('on a phone, the scene keeps its room after a command, and a pod glide
     viewport: { width: 390, height: 664 },
   });
   const { page } = learner;
-  await page.locator('.pod.ready').first().waitFor();
+  await page.locator('.sc-room .pod.ready').first().waitFor();
   const room = await page.locator('.sc-room').boundingBox();
   await learner.taps('Run: kubectl exec');
   await page.locator('.command[data-ran]').waitFor();
@@ -65,7 +65,7 @@ inBrowser('on a phone, the scene keeps its room after a command, and a pod glide
   expect(await smallestPrint(learner)).toBeGreaterThanOrEqual(11);
 
   await page.setViewportSize({ width: 1440, height: 900 });
-  const pod = await page.locator('.pod.ready').first().elementHandle();
+  const pod = await page.locator('.sc-room .pod.ready').first().elementHandle();
   await page.locator('.sc-link').tap();
   await page.locator('.drawing .a-node').first().waitFor();
   expect(await pod?.isVisible()).toBe(true);
