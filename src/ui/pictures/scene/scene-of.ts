@@ -15,8 +15,7 @@ import { emptyScene, isOfCluster, type Scene } from './scene.ts';
 /** @param isSwitched  the user has asked for the other arrangement */
 export function sceneOf(subject: Subject, isSwitched = false): Scene {
   if (subject.focus?.isWithheld) return emptyScene(subject.language);
-  const own = ownSceneOf(subject);
-  const scene = !isSwitched ? own : own.kind === 'byNode' ? byOwnerOf(subject) : byNodeOf(subject);
+  const scene = isSwitched ? otherSceneOf(subject) : ownSceneOf(subject);
   const marked = withMoments(withProgramNotes(scene, subject), subject);
   return isOfCluster(marked) ? withAttention(marked, subject) : marked;
 }
@@ -33,6 +32,11 @@ export function stageOf(subject: Subject, isWhole = false): ByNodeScene {
 /** Whether the step asks for the stage. */
 export function asksForStage({ entries, focus }: Subject): boolean {
   return entries.includes('stage') && !focus?.isSecret;
+}
+
+/** Outside a lesson the own scene is always by node, and need not be computed to know that. */
+function otherSceneOf(subject: Subject): Scene {
+  return !subject.focus || ownSceneOf(subject).kind === 'byNode' ? byOwnerOf(subject) : byNodeOf(subject);
 }
 
 function ownSceneOf(subject: Subject): Scene {

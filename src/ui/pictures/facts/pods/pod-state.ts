@@ -15,7 +15,7 @@ type PodState = Pick<Pod, 'health' | 'isMissing' | 'isUnreported' | 'lifecycle' 
 export function stateOfPod(subject: Subject, pod: ApiPod): PodState {
   const { focus, language, world } = subject;
   const [words, node] = [podWords[language], pod.spec.nodeName ?? ''];
-  const runs = () => runningContainersOf(world.kernel.state, pod).length > 0;
+  const runs = () => hasFirstProcess(world, pod) || runningContainersOf(world.kernel.state, pod).length > 0;
   if (isDeleted(world, pod))
     return !focus?.isSecret && runs()
       ? { lifecycle: 'leaving', ...warning(words.stillRuns) }
@@ -73,6 +73,12 @@ function reportedStateOf({ language, world }: Subject, pod: ApiPod): PodState {
 /** On a node that does not answer, the containers keep their last status, and only the pod's condition changes. */
 function isAbandoned(pod: ApiPod): boolean {
   return podView(pod).health === 'good' && !isTrue(pod, 'Ready');
+}
+
+/** Most containers have a process of this name, which costs less to find than the runtime's records. */
+function hasFirstProcess({ kernel }: World, { metadata, spec }: ApiPod): boolean {
+  const id = `${spec.nodeName}/${metadata.namespace}/${metadata.name}/${spec.containers[0]?.name}`;
+  return kernel.state.processes.get(id)?.log.includes(`_${metadata.uid}/`) === true;
 }
 
 function isReporting({ kernel }: World, node: string): boolean {

@@ -1,11 +1,11 @@
 /** The pods at the ends of a Service's wires. */
 
-import { isOver, objectNamed } from '../../../../sim/cluster/observe/objects.ts';
+import { isOver, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import type { Pod as ApiPod } from '../../../../sim/k8s/api/types.ts';
 import { contains, parseCidr, parseIp } from '../../../../sim/lib/address.ts';
 import { all, targetOf } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
-import { isPod, justDeletedPods } from '../pods/ages.ts';
+import { justDeletedPods } from '../pods/ages.ts';
 import { podOf } from '../pods/pod-of.ts';
 import { broken, type Pod } from '../thing.ts';
 import { endpointsOf } from './services.ts';
@@ -25,11 +25,11 @@ export interface End {
 export function endsOf(subject: Subject, service: string, wires: readonly Wire[]): Map<string, End> {
   const { world } = subject;
   const targets = new Map(endpointsOf(world, service).map(({ ip, pod }) => [ip, pod]));
+  const pods = new Map(all(world, 'Pod', partsOfTarget(service).namespace).map((pod) => [targetOf(pod), pod]));
   return new Map(
     wires.flatMap(({ ip }) => {
-      const target = targets.get(ip);
-      const pod = target === undefined ? undefined : objectNamed(world.kernel.state, target);
-      const end = isPod(pod) && !isOver(pod) ? endOf(pod) : endAt(subject, ip);
+      const pod = pods.get(targets.get(ip) ?? '');
+      const end = pod && !isOver(pod) ? endOf(pod) : endAt(subject, ip);
       return end ? [[ip, end] as const] : [];
     }),
   );
