@@ -217,3 +217,29 @@ test('without a terminal, a replay says all its hops at once', VARIATION, async 
   const { enters } = await listen('etcd');
   expect(await enters('kubectl create configmap hello')).toMatch(/^1\/.*^2\/.*^3\//ms);
 });
+
+test('the scene of the sandbox is said when it changes, with what a selector has picked', async () => {
+  const { enters, said } = await listen(undefined, 'en', 1);
+  await enters('s', ':quiet', ':pause', 'sleep 90', 'kubectl create deployment web --image=nginx:1.27 --replicas=2');
+  await enters('kubectl run solo --image=nginx:1.27; sleep 20');
+  expect(said()).toMatch(/node-\d: pods? .*solo/);
+  expect(await enters('echo nothing')).toBe('nothing\n');
+  expect(await enters('kubectl get pods -l app=web')).toMatch(
+    /app=web: 2 of 3 pods\. Highlighted: pods \w{5} and \w{5}\.\n$/,
+  );
+  expect(await enters('kubectl expose deployment web --port=80; sleep 3')).toMatch(
+    /Service web leads to pods \w{5} and \w{5}\./,
+  );
+  expectClean(said());
+});
+
+test('the first screen says what breaks, and then only what changes', VARIATION, async () => {
+  const { enters, hears, said } = await listen();
+  await enters('x');
+  await hears(/Problem: node-1: no power\..*Service web leads to pods \w{5} and \w{5}\./);
+  await hears('Problem: some requests fail.');
+  await enters('x');
+  await hears(/Type x to (?!switch node-1 on)/);
+  expect(countOf(said(), 'The control plane on')).toBe(1);
+  expectClean(said());
+});

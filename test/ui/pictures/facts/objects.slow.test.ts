@@ -36,7 +36,7 @@ async function open(cluster = 'single') {
     for (const line of lines) expect(await shell.runScript(line), line).toMatchObject({ exitCode: 0 });
   };
   const pods = (focus?: Focus) =>
-    [...all(world, 'Pod', 'default'), ...justDeletedPods(world)].map((pod) => podOf(subject(focus), pod));
+    [...all(world, 'Pod', 'default'), ...justDeletedPods(subject(focus))].map((pod) => podOf(subject(focus), pod));
   const things = (targets: readonly string[], focus?: Focus) =>
     targets.map((target) => objectThingOf(subject(focus), target));
   const linksBetween = (drawn: readonly Thing[], focus?: Focus) =>
@@ -124,7 +124,6 @@ test('a Secret has only keys, and a link only to a pod that has its values', asy
   expect(inPod('app', 'value')).toEqual(['KEY (old, copied at its start)']);
   await run('kubectl delete secret db', user('late'));
   expect([line(db), links([db])]).toEqual(['db?: does not exist', ['db broken late']]);
-  expect(inPod('app', 'value')).toEqual(['KEY (copied at its start)']);
   expect(drawn()).not.toMatch(/espresso|latte/);
 });
 

@@ -57,7 +57,10 @@ export function stateOfCopies(held: readonly HeldValue[], words: ObjectWords): S
 export function valueDetailsOf(subject: Subject, pod: Pod): Detail[] {
   const words = objectWordsIn[subject.language];
   const held = valuesHeldByPod(subject.world, pod).toSorted((a, b) => Number(a.isCurrent) - Number(b.isCurrent));
-  const rows = held.map((each): Detail => {
+  // A whole file that is up to date has nothing to show in one row.
+  const isTelling = ({ form, isCurrent, value = '' }: HeldValue) =>
+    form === 'variable' || !isCurrent || excerptOf(value) === value.trim();
+  const rows = held.filter(isTelling).map((each): Detail => {
     const { form, isCurrent, isOrphan, name, value } = each;
     const row = { kind: 'value', name: endOfPath(name), value: shortValueOf(value ?? '', words) } as const;
     if (isCurrent) return value === undefined ? { ...row, word: words.current } : row;

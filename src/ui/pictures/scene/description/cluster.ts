@@ -44,7 +44,7 @@ export function clusterSentences(drawn: ClusterScene): string[] {
   const things = new Map(thingsOf(scene).map((thing) => [thing.key, thing]));
   const linked = scene.links.flatMap(({ from, to }) => [from, to].flatMap((key) => things.get(key) ?? [])).map(titleOf);
   const ofThings = [
-    ...visitorsOf(scene).flatMap((visitor) => visitorSentences(speaker, visitor)),
+    ...visitorsOf(scene).flatMap((visitor) => visitorSentences(speaker, visitor, [...things.values()])),
     ...(scene.kind === 'byNode'
       ? byNodeSentences(speaker, scene)
       : scene.groups.flatMap((group) => groupSentences(speaker, group))),
@@ -70,7 +70,7 @@ function withDistinctNames(scene: ClusterScene): ClusterScene {
   });
 }
 
-function visitorSentences(speaker: Speaker, visitor: Visitor): string[] {
+function visitorSentences(speaker: Speaker, visitor: Visitor, things: readonly Thing[]): string[] {
   const { words } = speaker;
   const { answer, name, request, visits, word } = visitor;
   const page = answer && words.quoted(answer);
@@ -82,6 +82,8 @@ function visitorSentences(speaker: Speaker, visitor: Visitor): string[] {
     .flatMap(({ revision }) => (revision?.hue === undefined ? [] : revision.number));
   const numbers = [...new Set(revisions)].sort((a, b) => a - b).map(words.revision);
   const isFailing = isFault(visitor) && word !== '';
+  // Each request may get another page if several revisions answer, or if a page names its pod.
+  const isSteady = numbers.length < 2 && !things.some((each) => each.shape === 'pod' && answer.includes(each.name));
   return [
     calling,
     ...visitSentences(
@@ -89,9 +91,8 @@ function visitorSentences(speaker: Speaker, visitor: Visitor): string[] {
       visits.map(({ outcome }) => outcome),
     ),
     ...(isFailing ? [`${name}: ${word}`] : []),
-    // Of several revisions, each request may get another page.
     ...(numbers.length > 0 ? [words.answersFrom(listOf(speaker, numbers))] : []),
-    ...(page && numbers.length < 2 && !isFailing ? [`${name}: ${page}`] : []),
+    ...(page && isSteady && !isFailing ? [`${name}: ${page}`] : []),
   ];
 }
 
