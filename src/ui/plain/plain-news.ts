@@ -17,6 +17,7 @@ export interface News {
 
 export function createNews(): News {
   let known: readonly Statement[] = [];
+  let placeOfKnown = '';
   /** Said since the user's last line. A goal that comes and goes with a crashing pod is not reported again and again. */
   const unasked = new Set<string>();
   const notes: Note[] = [];
@@ -50,7 +51,10 @@ export function createNews(): News {
       const noted = [...takenBack(model), ...notes.splice(0).flatMap(noteLines)];
       const isWorthSaying = (each: Statement) => isNew(each) && each.kind !== 'scene' && each.kind !== 'detail';
       if (!isAsked && noted.length === 0 && !all.some(isWorthSaying)) return [];
-      known = all;
+      // A scene that is away for a moment, as during a replay, is no news when it comes back.
+      const isAway = remarked.place === placeOfKnown && !all.some(({ kind }) => kind === 'scene');
+      known = isAway ? [...all, ...known.filter(({ kind }) => kind === 'scene')] : all;
+      placeOfKnown = remarked.place;
       if (!isAsked) for (const { key } of all.filter(isNew)) unasked.add(key);
       const linesOf = (statements: readonly Statement[]) => statements.filter(isNew).map(({ line }) => line);
       const sceneIn = (statements: readonly Statement[]) => {

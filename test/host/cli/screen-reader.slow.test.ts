@@ -241,5 +241,6 @@ test('the first screen says what breaks, and then only what changes', VARIATION,
   await enters('x');
   await hears(/Type x to (?!switch node-1 on)/);
   expect(countOf(said(), 'The control plane on')).toBe(1);
+  expect(said()).not.toContain('wrong page');
   expectClean(said());
 });

@@ -42,7 +42,12 @@ const freshUs = 5_000_000;
 /** @param isLoggedWell  the client's own judgement, which also knows a wrong page */
 export function resultOf(subject: Subject, sender: Sender, isLoggedWell: boolean): Result | undefined {
   const way = sender.requests.at(-1);
-  const real = way && !isOutlived(subject, sender, way) ? resultOfWay(subject, sender, way, isLoggedWell) : undefined;
+  // An earlier request may time out after a later one was answered, so the failure in the log need not be a wrong page.
+  const { now } = subject.world;
+  const isLost = (each: Way) => hasFailed(each) || (each.answer === undefined && now - each.at > freshUs / 10);
+  const hasJustFailed = (each: Way) => isLost(each) && now - (each.endedAt ?? each.at) < 2 * freshUs;
+  const isRightPage = isLoggedWell || sender.requests.some(hasJustFailed);
+  const real = way && !isOutlived(subject, sender, way) ? resultOfWay(subject, sender, way, isRightPage) : undefined;
   const ofGoal = resultOfGoals(subject, sender);
   if (!real || !ofGoal) return real ?? ofGoal;
   // A real request also tells its page and where it ended, but it may have failed for another reason.
