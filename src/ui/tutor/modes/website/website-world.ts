@@ -74,7 +74,7 @@ export const websiteLesson: { readonly id: string; readonly world: TaskWorld } =
   },
 };
 
-/** In the sandbox every machine has a switch, and a visitor's pod would stop with its machine. This script moves the visitor to the laptop, and waits until the deleted pod is no longer drawn. */
+/** In the sandbox every machine has a switch, and a visitor's pod would stop with its machine. This script moves the visitor to the laptop, and waits until its strip is as long as on the first screen. */
 export const visitFromLaptop = `kubectl delete pod visitor --now
 kubectl patch service web -p '{"spec": {"type": "NodePort", "ports": [{"port": 80, "nodePort": 30080}]}}'
 cat > /etc/systemd/system/visitors.service <<'END'
@@ -84,7 +84,7 @@ END
 systemctl daemon-reload
 sleep 1
 systemctl enable --now visitors
-sleep 12`;
+sleep 55`;
 
 /** The parts and machines that a visitor can switch off. */
 export const websiteSwitches = [

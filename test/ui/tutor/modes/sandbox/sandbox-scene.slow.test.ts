@@ -61,8 +61,8 @@ test('both arrangements show the requests that a dead machine loses', async () =
   const { scene, type, world } = await openSandbox();
   const outcomes = (isSwitched: boolean) => visitorsOf(scene(isSwitched))[0]?.visits.map(({ outcome }) => outcome);
   expect(visitorsOf(scene()).map(({ name }) => name)).toEqual(['laptop']);
-  expect(outcomes(false)).toContain('answered');
-  expect(outcomes(false)).not.toContain('failed');
+  expect(visitorsOf(scene(true)).map(({ name }) => name)).toEqual(['laptop']);
+  expect(outcomes(false)?.slice(-50)).toEqual(Array(50).fill('answered'));
   await type('fault inject power node-2');
   world.advance(12_000_000);
   expect(outcomes(false)).toContain('failed');
