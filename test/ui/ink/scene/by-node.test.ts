@@ -149,3 +149,8 @@ test.each([true, false])('every sign has an ASCII form (large: %s)', (isLarge) =
   // A pod that is gone has the question mark as its sign.
   expect(asciiLine(rows.map(({ text }) => text.replaceAll('◌', '')).join(''))).not.toContain('?');
 });
+
+test('among several workloads, a pod without room for its whole name keeps that of its workload', () => {
+  const scene = website([[web('j424v')], [web('cp2np', 'ready', { group: 'wordpress-mysql' })], []]);
+  expect(drawn(scene, 6)).toContain('● wordpress-mysql');
+});

@@ -181,3 +181,13 @@ test('a click on a name opens its X-ray, and a control sits on its thing', () =>
   expect(click('[−]')).toBeUndefined();
   expect(drawn(samples.rollingUpdate, 7)).not.toContain('[+]');
 });
+
+test('an application that is too large for boxes says who calls whom', () => {
+  const names = [...'abcdefghijkl'].map((letter) => `${letter}-service-of-the-shop`);
+  const tiers = names.map((name) =>
+    tier({ services: [thing('service', 'Service', name)], owners: [owner('Deployment', name, [pod(name)])] }),
+  );
+  const call = (from: number, to: number) => link('traffic', tiers[from]!.owners[0]!, tiers[to]!.services[0]!);
+  const text = drawn(byOwner([group(tiers)], { links: [call(0, 4), call(0, 7), call(4, 9)] }), 9);
+  expect(text).toContain(`${names[0]} ─▸ ${names[4]}, ─▸ ${names[7]}\n${names[4]} ─▸ ${names[9]}`);
+});

@@ -111,3 +111,9 @@ test('a stage drawn after another one is identical to one drawn first, including
   expect(drawn(website(), theme)).not.toContain('\x1b');
   expect(drawn(website())).toBe(first);
 });
+
+test('the cross of a wire does not cover the name of a node', () => {
+  const gone = ['trznt', 'kxksl', 'zvt6g'].map((name) => web(name, 'gone'));
+  const text = textOf(website([gone, [web('5zsm4')], []]), 78, 15);
+  expect([text.includes('node-1'), text.match(/ ✗ /g)?.length]).toEqual([true, 3]);
+});

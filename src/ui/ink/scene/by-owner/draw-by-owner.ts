@@ -18,7 +18,7 @@ import {
 import type { SceneRoom } from '../parts/room.ts';
 import { Sheet } from '../parts/sheet.ts';
 import { type Layout, layoutOf } from './fit.ts';
-import { groupsInRows } from './in-rows.ts';
+import { callsInRows, groupsInRows } from './in-rows.ts';
 import { allPodsOf } from './members.ts';
 import { drawWires } from './wires.ts';
 
@@ -98,7 +98,10 @@ function inRows(
     const owed = Math.min(height - 1, rowsForMoments(scene, width));
     const rows = groupsInRows(scene.groups, scene, { width, height: height - owed });
     const notes = noteRows(scene, { width, height: height - rows.length, things });
-    return [...rows, ...notes, ...(isEmpty(caption) ? [] : [caption])].slice(0, height);
+    const shown = [...rows, ...notes, ...(isEmpty(caption) ? [] : [caption])].slice(0, height);
+    const calls = callsInRows(scene, width);
+    const fits = shown.length + calls.length <= height && calls.every((row) => widthOf(row) <= width);
+    return fits ? [...shown, ...calls] : shown;
   }
   const moments = scene.notes.filter(isMoment).map((note) => ({ ...note, was: undefined }));
   const first = notesInRow({ ...scene, notes: moments }, width, things);

@@ -5,12 +5,14 @@ import { type ByOwnerScene, type Group, type Tier, thingsOfTier } from '../../..
 import type { PaneSize } from '../../pane.ts';
 import { type Brush, emphasisOf, markOf, nameOf, styleOfRevision } from '../parts/look.ts';
 import { isMoment } from '../parts/notes.ts';
-import { isEmpty, type Phrase, separated, span, twoSpaces, wideGap, widthOf } from '../parts/phrase.ts';
+import { flowed, isEmpty, type Phrase, separated, span, twoSpaces, wideGap, widthOf } from '../parts/phrase.ts';
 import { podName, podWord, signsOf } from '../parts/pods.ts';
 import { pillOf, statusOf, titleOf } from '../parts/things.ts';
 import { visitorInRow } from '../parts/visitor.ts';
 import { partWordsIn } from '../parts/words.ts';
 import { allPodsOf, keysOfCore } from './members.ts';
+import { outlineOf } from './outline.ts';
+import { calleesOf } from './shelf.ts';
 import { chainPhrase } from './sides.ts';
 import { arrowOf, linksBetween } from './wires.ts';
 
@@ -51,6 +53,19 @@ export function groupsInRows(groups: readonly Group[], scene: ByOwnerScene, room
     if (fits(rows, room)) return rows;
   }
   return [];
+}
+
+/** `frontend ─▸ cart, ─▸ catalog`, for each workload. Running text has arrows only between neighbours. */
+export function callsInRows(scene: ByOwnerScene, width: number): Phrase[] {
+  const outline = outlineOf(scene);
+  const tiers = scene.groups.flatMap((group) => group.tiers);
+  const linksOf = (tier: Tier) => keysOfCore(tier).flatMap((key) => outline.leaving.get(key) ?? []);
+  if (tiers.filter((tier) => linksOf(tier).length > 0).length < 2) return [];
+  return tiers.flatMap((tier) => {
+    const [owner] = tier.owners;
+    const callees = calleesOf(linksOf(tier), { outline, scene });
+    return owner && callees.length > 0 ? flowed([[span(owner.name, 'dim')], ...callees], width) : [];
+  });
 }
 
 function fits(rows: readonly Phrase[], { height, width }: PaneSize): boolean {
@@ -126,7 +141,8 @@ function tierPhrase(tier: Tier, brush: Brush, wording: Wording): Phrase {
   const toPods = (service: Thing) => linksBetween(scene.links, [service.key], keysOfCore(tier));
   const isImplied = (service: Thing) =>
     form.isBrief && weightOf([service], brush) < 8 && tier.owners.some(({ name }) => name === service.name);
-  const services = tier.services.filter((service) => !isImplied(service));
+  // Beside another Service it stays, or its callers would seem to call that one.
+  const services = tier.services.every(isImplied) ? [] : tier.services;
   const owners = tier.owners.map((owner) => {
     const pods = allPodsOf(owner);
     const revisions = owner.owners.filter(({ revision }) => revision?.hue !== undefined);

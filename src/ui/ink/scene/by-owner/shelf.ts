@@ -9,7 +9,7 @@ import type { Station } from './station.ts';
 import { arrowOf, linksBetween } from './wires.ts';
 
 const mostLanes = 2;
-const longestCallee = 20;
+const longestCallee = 22;
 const mostCalleeRows = 2;
 
 interface Call {
@@ -89,15 +89,22 @@ function callsOf(stations: readonly Station[], { form, outline }: Pen) {
   return { calls, lanes: lanes.toReversed(), unwired };
 }
 
-/** `─▸ api ╌✗ db` */
-function calleeRows(links: readonly Link[], width: number, { outline, scene }: Pen): Phrase[] {
-  const callees = [...new Set(links.map(({ to }) => to))].map((key) => {
+/** `─▸ api, ╌✗ db`. Without the comma, one callee would seem to call the next. */
+export function calleesOf(links: readonly Link[], { outline, scene }: Pick<Pen, 'outline' | 'scene'>): Phrase[] {
+  return [...new Set(links.map(({ to }) => to))].map((key, index, all) => {
     const arrow = arrowOf(
       links.filter(({ to }) => to === key),
       scene,
     );
-    return separated([arrow, [span(shortened(outline.names.get(key) ?? '', longestCallee))]]);
+    return separated([
+      arrow,
+      [span(shortened(outline.names.get(key) ?? '', longestCallee) + (index < all.length - 1 ? ',' : ''))],
+    ]);
   });
+}
+
+function calleeRows(links: readonly Link[], width: number, pen: Pen): Phrase[] {
+  const callees = calleesOf(links, pen);
   const rows = flowed(callees, width);
   if (rows.length <= mostCalleeRows) return rows;
   const more = [span(`+${callees.length - mostCalleeRows}`, 'dim')];

@@ -27,13 +27,18 @@ export interface NodeRows {
   readonly parts: number;
 }
 
+/** The cell at which a wire enters a node. */
+export interface Door extends Point {
+  readonly isOnName: boolean;
+}
+
 const widestTile = 16;
 const widestPart = cells('✗containerd ');
 /** More pods than this are too narrow for their names, and are counted. */
 const mostNamedPods = 3;
 
 /** @returns by the key of each pod, the cell at which a wire to it enters the node */
-export function drawNode(sketch: Sketch, node: NodeBox, area: Area, rows: NodeRows): [string, Point][] {
+export function drawNode(sketch: Sketch, node: NodeBox, area: Area, rows: NodeRows): [string, Door][] {
   const { scene, sheet } = sketch;
   const { isMissing, name, pods, word } = node;
   const parts = scene.isClosed ? [] : node.parts;
@@ -54,7 +59,7 @@ export function drawNode(sketch: Sketch, node: NodeBox, area: Area, rows: NodeRo
   const doors = drawPods(sketch, node, { ...inner, y: y + 1, height: rows.pods }, hasSolidPart);
   // Below a solid pod of one row, a solid part of the same colour would look like its lower half.
   drawParts(sketch, parts, foot, rows.pods === 1 && pods.listed.some((pod) => isLit(pod, scene)));
-  return doors;
+  return doors.map(([key, door]) => [key, { ...door, isOnName: door.x <= x + used }]);
 }
 
 /** @param needsGap  solid parts stand right below the pods */

@@ -10,6 +10,7 @@ import { endsBetween, wiresOf } from '../links.ts';
 import { signOfThing } from '../signs.ts';
 import type { Sketch } from '../sketch.ts';
 import { isLit, lookOf } from './look.ts';
+import type { Door } from './nodes.ts';
 
 /** Where the DNS ends, the visitor begins and ends, and the entrance begins, as shares of the width. */
 const columns = { beforeService: [0.12, 0.31, 0.46, 0.6], beforeRoute: [0.1, 0.15, 0.29, 0.34] };
@@ -76,7 +77,7 @@ function textsOf(thing: Thing): string[] {
 }
 
 /** @param doors  by the key of a pod, where its wire enters its node */
-export function drawWires({ scene, sheet, wires }: Sketch, start: Point, doors: ReadonlyMap<string, Point>): void {
+export function drawWires({ scene, sheet, wires }: Sketch, start: Point, doors: ReadonlyMap<string, Door>): void {
   const service = scene.entrances[0]?.at(-1);
   const pods = scene.nodes.flatMap((node) => node.pods.listed);
   const isRed = (wire: Link) => Number(isTrouble(wire));
@@ -89,6 +90,6 @@ export function drawWires({ scene, sheet, wires }: Sketch, start: Point, doors: 
     const style = isLit(service, scene) && !hue ? stateStyles[wire.health] : 'border';
     sheet.line(way, isTrouble(wire) ? stateStyles[wire.health] : style, isTrouble(wire));
     wires.set(wire.to, way);
-    if (isTrouble(wire)) sheet.write(door.x - 1, door.y, ' ✗ ', 'failure');
+    if (isTrouble(wire)) sheet.write(door.x - 1, door.y - Number(door.isOnName), ' ✗ ', 'failure');
   }
 }

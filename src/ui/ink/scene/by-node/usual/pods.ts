@@ -1,6 +1,7 @@
 /** The pods of a node in each of their forms: cards, rows with details, names, and signs. */
 import type { Pod, Pods } from '../../../../pictures/facts/thing.ts';
 import type { Level } from '../../../../pictures/scene/levels.ts';
+import { shortened } from '../../../../words/shortened.ts';
 import { type Block, beside, keyed, lines, stacked } from '../../parts/block.ts';
 import { controlsOn } from '../../parts/controls.ts';
 import { detailRows } from '../../parts/details.ts';
@@ -14,6 +15,7 @@ export type PodForm = (pods: Pods, brush: Brush, width: number) => Block | undef
 
 /** More pods than this are counted. */
 const mostNamed = 12;
+const shortestGroup = 8;
 const indent = span('  ');
 
 function areNamed({ listed, total }: Pods): boolean {
@@ -24,9 +26,18 @@ function ifFits(block: Block, width: number): Block | undefined {
   return block.width <= width ? block : undefined;
 }
 
-/** @returns the name with its workload, and without it */
-function namesOf(pod: Pod, brush: Brush): Phrase[] {
-  return [true, false].map((hasGroup) => podName(pod, brush, { hasGroup, hasRevision: true }));
+/** @returns the whole name, and the short one */
+function namesOf(pod: Pod, brush: Brush, width: number): Phrase[] {
+  return [podName(pod, brush, { hasGroup: true, hasRevision: true }), shortNameOf(pod, brush, width)];
+}
+
+/** Among the pods of several workloads, the workload says more than a random suffix. */
+function shortNameOf(pod: Pod, brush: Brush, width: number): Phrase {
+  const pods = brush.scene.kind === 'byNode' ? brush.scene.nodes.flatMap((node) => node.pods.listed) : [];
+  const isMixed = pod.group !== '' && pods.some(({ group }) => group !== '' && group !== pod.group);
+  const named = (name: string) => podName({ ...pod, name }, brush, { hasRevision: true });
+  const room = width - widthOf(named('x')) + 1;
+  return named(isMixed && room >= shortestGroup ? shortened(pod.group, room) : pod.name);
 }
 
 /** Fills rows of `width` cells with the cards, in their order. */
@@ -64,12 +75,12 @@ export const withDetails =
     if (!areNamed(pods)) return undefined;
     const rowsOf = (pod: Pod): Phrase[] => {
       const rest = [podWord(pod), ...detailRows(pod, { ...brush, level }, width - 2)];
-      const inOneRow = namesOf(pod, brush).flatMap((name) =>
+      const inOneRow = namesOf(pod, brush, width).flatMap((name) =>
         [controlsOn(pod, brush), []].map((controls) => separated([name, separated(rest, twoSpaces), controls])),
       );
       const row = firstThatFits(inOneRow, width);
       if (row.length > 0) return [row];
-      const name = namesOf(pod, brush).find((each) => widthOf(each) <= width) ?? podName(pod, brush);
+      const name = namesOf(pod, brush, width).find((each) => widthOf(each) <= width) ?? podName(pod, brush);
       return [name, ...flowed(rest, width - 2, twoSpaces).map((each) => [indent, ...each])];
     };
     return ifFits(stacked(pods.listed.map((pod) => keyed(pod.key, lines(rowsOf(pod))))), width);
@@ -79,7 +90,7 @@ export const withDetails =
 export const asNames: PodForm = (pods, brush, width) => {
   if (!areNamed(pods)) return undefined;
   const entries = pods.listed.map((pod) => {
-    const name = podName(pod, brush, { hasRevision: true });
+    const name = shortNameOf(pod, brush, width);
     const worded = [name, name.slice(0, 1)].map((start) => separated([start, podWord(pod)]));
     return worded.find((each) => widthOf(each) <= width) ?? name;
   });
