@@ -4,7 +4,7 @@ import type { PictureControl } from '../../../../src/ui/pictures/controls/contro
 import { type ByOwnerScene, noAttention, thingsOf } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
 import { drawByOwner } from '../../../../src/ui/web/drawing/by-owner/draw-by-owner.ts';
 import type { Drawing, Rectangle } from '../../../../src/ui/web/frame/drawing.ts';
-import { byOwner, detail, group, samples, thing, tier } from '../../pictures/scene/samples.ts';
+import { byOwner, detail, group, owner, pod, samples, thing, tier } from '../../pictures/scene/samples.ts';
 
 const rooms = {
   laptop: { width: 858, height: 541 },
@@ -105,4 +105,16 @@ it('a long name, wide letters and control characters stay inside their card', ()
     expect.stringMatching(/^GREETING=.{5,24}… ?$/),
   ]);
   expect(textsOf(drawing).join()).not.toContain('\x1b');
+});
+
+it('a phone leaves out the buttons of workloads before it leaves out workloads', () => {
+  const names = ['result', 'worker', 'db', 'redis'];
+  const owners = names.map((name) => owner('Deployment', name, [pod(name)]));
+  const tiers = owners.map((each) => tier({ services: [thing('service', 'Service', each.name)], owners: [each] }));
+  const step = { label: '', line: '' };
+  const controls = owners.map(
+    ({ key, name }): PictureControl => ({ kind: 'replicas', at: key, name, count: 1, fewer: step, more: step }),
+  );
+  const { shapes } = drawByOwner(byOwner([group(tiers)]), { ...rooms.phone, controls });
+  expect(shapes.map(({ key }) => key)).toEqual(expect.arrayContaining(owners.map(({ key }) => key)));
 });

@@ -19,6 +19,8 @@ export interface OwnerRoom {
   readonly isSubject: boolean;
 }
 
+const leastPodsWidth = 52;
+
 /** Its own pods, and those of what it owns. */
 export function podsIn({ owners, pods }: Pick<Owner, 'owners' | 'pods'>): Pods {
   const all = [...owners.map(podsIn), pods];
@@ -52,10 +54,13 @@ export function ownerPiece(context: OwnerContext, owner: Owner, room: OwnerRoom)
 
 function linePiece(context: OwnerContext, owner: Owner, most: number): Piece {
   const title = titlePiece(context, context.form.isDown ? { ...owner, kind: '' } : owner, 0, 0);
-  const corner = row([countPiece(context, owner), controlsPiece(context, owner)], 8);
+  const full = row([countPiece(context, owner), controlsPiece(context, owner)], 8);
+  // On a phone, the other tiers of an application matter more than this one's buttons.
+  const isCrowded = context.form.isDown && title.width + leastPodsWidth + full.width + 30 > most;
+  const corner = isCrowded ? countPiece(context, owner) : full;
   const between = most - title.width - corner.width - 30;
   const pods = (width: number) => podsPiece(context, owner.key, podsIn(owner), width);
-  const line = row([title, pods(Math.max(52, between)), corner], 8);
+  const line = row([title, pods(Math.max(leastPodsWidth, between)), corner], 8);
   // Pods that would take several short rows get the whole width.
   const whole = line.height > 60 ? stack([pods(most - 14), row([title, corner], 16)], 4) : line;
   return enclosed(padded(whole, 7, 3), outlineOf(context, owner, 'card'));

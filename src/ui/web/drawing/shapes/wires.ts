@@ -145,7 +145,9 @@ function verticalRoute(from: Shape, to: Shape): Route {
   };
   const [top, bottom] = [toward(upper, bottomOf(upper), lower), toward(lower, topOf(bodyOf(lower)), upper)];
   const [start, end] = isDown ? [top, bottom] : [bottom, top];
-  return { path: curve(start, end, true), middle: halfway(start, end), tip: [[end[0], start[1]], end] };
+  // Halfway along a flat wire, the sign would stand on another node or pod.
+  const isFlat = to.kind === 'pod' && Math.abs(end[0] - start[0]) > 2 * Math.abs(end[1] - start[1]);
+  return { path: curve(start, end, true), middle: isFlat ? end : halfway(start, end), tip: [[end[0], start[1]], end] };
 }
 
 function sidewaysRoute(from: Shape, to: Shape, shapes: readonly Shape[]): Route {
