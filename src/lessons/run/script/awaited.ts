@@ -16,6 +16,9 @@ export interface AwaitedState extends Pick<Lesson, 'goals' | 'weak'> {
 /** Enough for the usual grace period. */
 const MAX_SETTLE_SECONDS = 40;
 
+/** A pod that has just started gets time to show what it does, such as its first requests. */
+const FIRST_SECONDS = 3;
+
 export const nothingAwaited: AwaitedState = { goals: {}, weak: [] };
 
 /** No goal can have this name, because names are headings. */
@@ -57,7 +60,8 @@ export async function awaitState(
   for (let waited = 0; waited * SECOND < goalLimitUs; ) {
     const isSettling = state.settles && waited < MAX_SETTLE_SECONDS && arePodsSettling(world.kernel.state);
     since = !isSettling && (await missingOf(world, state)) === undefined ? (since ?? waited) : undefined;
-    if (since !== undefined && waited >= Math.max(leastSeconds, since + stableSeconds(state))) return true;
+    const holdSeconds = Math.max(stableSeconds(state), state.settles && since ? FIRST_SECONDS : 0);
+    if (since !== undefined && waited >= Math.max(leastSeconds, since + holdSeconds)) return true;
     const seconds = waited < 60 ? 1 : 5;
     await pass(seconds * SECOND, waited, since !== undefined);
     waited += seconds;
