@@ -1,6 +1,7 @@
 /** Chooses what a scene draws, in either arrangement. */
 
 import { fullTarget } from '../../../lessons/run/moments/target.ts';
+import { usersOf } from '../facts/objects/references.ts';
 import { justDeletedPods } from '../facts/pods/ages.ts';
 import type { DetailKind } from '../facts/thing.ts';
 import { urlOfVariable } from '../facts/traffic/callees.ts';
@@ -86,7 +87,9 @@ export function madeOf(subject: Subject): string[] {
   if (focus?.isSecret) return applicationsIn(world);
   const touched = touchesSince(world, focus?.beganAtUs ?? 0).map(({ target }) => target);
   const custom = focus?.programs?.length ? customObjectsIn(world) : [];
-  const existing = touched.filter((target) => isThere(subject, target));
+  // An application brings an account for each workload, and these would take the workloads' places.
+  const isAccountInUse = (target: string) => target.startsWith('serviceaccount/') && usersOf(world, target).length > 0;
+  const existing = touched.filter((target) => isThere(subject, target) && !isAccountInUse(target));
   return [...new Set([...custom, ...existing, ...applicationsIn(world), ...accessoriesIn(world)])];
 }
 

@@ -1,5 +1,6 @@
 /** The arrangement by node, on real clusters. */
 import { expect, test } from 'vitest';
+import { awaitState, nothingAwaited } from '../../../../src/lessons/run/script/awaited.ts';
 import { isFault } from '../../../../src/ui/pictures/facts/thing.ts';
 import { byNodeOf } from '../../../../src/ui/pictures/scene/by-node/by-node-of.ts';
 import { thingsOf } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
@@ -130,4 +131,16 @@ test('the pod network shows a range that two nodes use, and missing routes', asy
   ]);
   await run(range('node-2', '10.1.2.0/24'), 'ssh node-1 ip route add 10.1.2.0/24 via 192.168.56.22');
   expect(await faults(['pod-network'])).toEqual(['node-1: 10.1.1.0/24', 'node-2: no route to node-1']);
+});
+
+test("a demo's client has a strip at the end of its step, and a workload's pod also stays on its node", async () => {
+  const { run, subject, type, world } = await openCluster();
+  await run(web, 'kubectl expose deployment web --port=80');
+  await type(`kubectl create deployment load --image=busybox -- sh -c 'while true; do wget -qO- web; sleep 1; done'`);
+  world.advance(500_000);
+  await awaitState(world, { ...nothingAwaited, settles: true }, 0);
+  const { links, nodes, visitors } = byNodeOf(await subject());
+  expect(visitors.map(({ visits }) => visits.at(-1)?.outcome)).toEqual(['answered']);
+  expect(nodes.flatMap(({ pods }) => pods.listed.map(({ group }) => group)).sort()).toEqual(['load', 'web', 'web']);
+  expect(links.filter(({ to }) => to === 'service/default/web').map(({ from }) => from)).toEqual([visitors[0]?.key]);
 });

@@ -153,7 +153,7 @@ test('the sandbox has a group for each application, the last touched first', asy
   expect(await line()).toBe(`shop{(web)[web 1/1]} | default{client → ${application}}`);
 });
 
-test('an application of ten workloads keeps the order of its calls, and a note names what has no room', async () => {
+test('an application of fourteen workloads keeps the order of its calls, and a note names what has no room', async () => {
   const { line, run } = await openCluster();
   const calls = {
     shop: 'ads cart pay',
@@ -162,17 +162,29 @@ test('an application of ten workloads keeps the order of its calls, and a note n
     load: 'shop',
     tax: 'pay',
     bank: 'db',
+    db: 'disk',
+    disk: 'tape',
+    tape: 'truck vault',
   };
   const names = ['ads', 'bank', 'cart', 'db', 'load', 'mail', 'pay', 'redis', 'shop', 'tax'];
+  const deeper = ['disk', 'tape', 'truck', 'vault'];
   const variables = (callees: string) => callees.replace(/\w+/g, (name) => `${name.toUpperCase()}_ADDR=${name}:80`);
   await run(
-    ...names.flatMap((name) => tier(name)),
+    ...[...names, ...deeper].flatMap((name) => tier(name)),
     ...Object.entries(calls).map(([name, callees]) => `kubectl set env deployment/${name} ${variables(callees)}`),
     'kubectl annotate deployment redis seen=yes',
   );
   expect((await line()).replace(/\[.*?\]|[()→]/g, '').replace(/ +/g, ' ')).toBe(
-    'load shop ads pay bank cart mail redis; also: tax, db',
+    'load shop ads pay bank cart mail tax db redis disk tape; also: truck, vault',
   );
+});
+
+test('the sandbox draws a ServiceAccount only until pods use it', async () => {
+  const { line, run } = await openCluster();
+  await run(...tier('web'), 'kubectl create serviceaccount robot');
+  expect(await line()).toContain('robot');
+  await run('kubectl set serviceaccount deployment web robot');
+  expect(await line()).toBe('(web)[web 1/1]');
 });
 
 test('the entries choose the scene, and a secret withholds causes, close-ups and statecharts', async () => {

@@ -14,12 +14,12 @@ import { type ControlPlane, type DetailKind, isFault, type NodeBox } from '../..
 import { callersOf } from '../../facts/traffic/callers.ts';
 import { entranceThingOf } from '../../facts/traffic/entrances.ts';
 import { trafficOf } from '../../facts/traffic/traffic-of.ts';
-import { targetOf } from '../../subject/objects.ts';
 import { serviceNamed } from '../../subject/services.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { isOfSystem } from '../../subject/workloads.ts';
-import { chosenDetailsOf } from '../chosen.ts';
+import { chosenDetailsOf, showsAllMade } from '../chosen.ts';
 import { type ByNodeScene, noAttention, thingsOf } from '../cluster-scene.ts';
+import { senderKey, sentFromVisitors } from '../drawn-twice.ts';
 import { boxesOf } from './boxes.ts';
 import { contentsOf } from './contents.ts';
 
@@ -34,8 +34,7 @@ export function byNodeOf(subject: Subject): ByNodeScene {
     .filter(({ visitor }, index) => index === 0 || !visitor.isMissing)
     .slice(0, mostVisitors);
   const contents = contentsOf(subject, callers);
-  const traffic = trafficOf(subject, callers, [...contents.entrances.flat(), ...contents.workloads.map(targetOf)]);
-  const visitors = callers.map(({ visitor }) => visitor);
+  const traffic = trafficOf(subject, callers, contents.entrances.flat());
   const alive = contents.pods.filter((pod) => !isOver(pod));
   // Finished pods matter only on the stage, or while no others exist.
   const listed = alive.length > 0 && !entries.includes('stage') ? alive : contents.pods;
@@ -45,10 +44,13 @@ export function byNodeOf(subject: Subject): ByNodeScene {
     ({ group, key }) => !isOfSystem(key.split('/')[1]) || (group !== '' && own.some((pod) => pod.group === group)),
   );
   const every = [...own, ...unlisted, ...traffic.gone.map(({ pod }) => pod)];
-  // A visitor stands above the nodes, and not on its own.
+  // A visitor stands above the nodes. If it is a part of the user's application, it also keeps its place on its node.
+  const twice = showsAllMade(subject) ? own.filter(({ group }) => group !== '').map(({ key }) => key) : [];
+  const visitors = callers.map(({ visitor }) => ({ ...visitor, key: senderKey(visitor.key, twice) }));
   const pods = [...new Map(every.map((pod) => [pod.key, pod])).values()].filter(
     ({ key }) => !visitors.some((visitor) => visitor.key === key),
   );
+  const sent = sentFromVisitors(traffic, twice);
   const { nodes, planes } = boxesOf(machines, pods);
   const { error, you } = kubectlOf(machines);
   const plane: ControlPlane = {
@@ -83,7 +85,7 @@ export function byNodeOf(subject: Subject): ByNodeScene {
     isClosed: network.length === 0 && !showsComponents(machines, plane, nodes),
     objects: [...otherProgramsOf(machines), ...contents.objects],
     links: [],
-    trips: traffic.trips,
+    trips: sent.trips,
     // The box of a pod says its node.
     askedDetails: [...asked].filter((kind) => kind !== 'node'),
     furtherDetails: furtherDetails.filter((kind) => kind !== 'node' && !asked.has(kind)),
@@ -92,7 +94,7 @@ export function byNodeOf(subject: Subject): ByNodeScene {
   };
   const things = thingsOf(scene);
   const keys = new Set(things.map(({ key }) => key));
-  const links = [...network, ...traffic.links, ...linksOfUse(subject, things)];
+  const links = [...network, ...sent.links, ...linksOfUse(subject, things)];
   return { ...scene, links: links.filter(({ from, to }) => keys.has(from) && keys.has(to)) };
 }
 

@@ -11,6 +11,7 @@ import type { Subject } from '../../subject/subject.ts';
 import { topOwnerOf } from '../../subject/workloads.ts';
 import { chosenDetailsOf } from '../chosen.ts';
 import { type ByOwnerScene, type Group, noAttention, thingsOfGroup } from '../cluster-scene.ts';
+import { senderKey, sentFromVisitors } from '../drawn-twice.ts';
 import { groupsOf } from './groups.ts';
 import { notesOf } from './notes.ts';
 import { type GroupPlan, targetsOfTier } from './plan.ts';
@@ -33,7 +34,6 @@ export function byOwnerOf(subject: Subject): ByOwnerScene {
   // A caller that stands in a box sends from there, unless the entries name it as the visitor.
   const outside = callers.filter((caller) => !isInBox(caller) || wanted.named.includes(caller.visitor.key));
   const twice = outside.filter(isInBox).map(({ visitor }) => visitor.key);
-  const asSender = (key: string) => (twice.includes(key) ? `${key}@visitor` : key);
   const pods = outside.map(({ visitor }) => visitor.key).filter((key) => key.startsWith('pod/'));
   const { groups: plans, leftOut } = groupsOf(subject, rest, tiers, pods);
   const traffic = trafficOf(subject, callers, plans.flatMap(targetsOfGroup));
@@ -44,7 +44,7 @@ export function byOwnerOf(subject: Subject): ByOwnerScene {
       frame: plan.frame === undefined ? undefined : objectThingOf(subject, plan.frame),
       visitors: outside
         .filter((caller) => homeOf(caller) === plan)
-        .map(({ visitor }) => ({ ...visitor, key: asSender(visitor.key) })),
+        .map(({ visitor }) => ({ ...visitor, key: senderKey(visitor.key, twice) })),
       entrance: plan.entrance.map((target) => entranceThingOf(subject, target, callers)),
       tiers: plan.tiers.map((tier) => tierOf(subject, tier, callers, traffic.gone, wanted.isWhole)),
     }),
@@ -52,13 +52,13 @@ export function byOwnerOf(subject: Subject): ByOwnerScene {
   const groups = withAccess(withOwnWalls(filled), access, wanted, subject);
   const things = groups.flatMap(thingsOfGroup);
   const keys = new Set(things.map(({ key }) => key));
-  const sent = traffic.links.map((link) => ({ ...link, from: asSender(link.from) }));
+  const sent = sentFromVisitors(traffic, twice);
   return {
     kind: 'byOwner',
     language: subject.language,
     groups,
-    links: [...sent, ...linksOfUse(subject, things)].filter(({ from, to }) => keys.has(from) && keys.has(to)),
-    trips: traffic.trips.map((trip) => ({ ...trip, way: trip.way.map((key, at) => (at === 0 ? asSender(key) : key)) })),
+    links: [...sent.links, ...linksOfUse(subject, things)].filter(({ from, to }) => keys.has(from) && keys.has(to)),
+    trips: sent.trips,
     notes: notesOf(subject, groups, leftOut),
     attention: noAttention,
     ...chosenDetailsOf(subject),

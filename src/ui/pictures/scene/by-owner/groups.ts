@@ -13,8 +13,8 @@ export interface Plan {
   readonly leftOut: readonly string[];
 }
 
-const mostTiers = 8;
-const mostGroups = 4;
+const mostTiers = 12;
+const mostGroups = 6;
 const mostEntrances = 4;
 /** Only so many pods of a tier are asked whom they call. */
 const mostCallers = 4;
