@@ -5,13 +5,13 @@ import { shortened } from '../../../../words/shortened.ts';
 import { type Block, beside, keyed, lines, stacked } from '../../parts/block.ts';
 import { controlsOn } from '../../parts/controls.ts';
 import { detailRows } from '../../parts/details.ts';
-import type { Brush } from '../../parts/look.ts';
 import { firstThatFits, flowed, type Phrase, separated, space, span, twoSpaces, widthOf } from '../../parts/phrase.ts';
 import { countsOf, podCard, podName, podWord, signsOf } from '../../parts/pods.ts';
 import { worstOf } from '../signs.ts';
+import type { NodeBrush } from '../sketch.ts';
 
 /** @returns undefined if these pods are too many or too wide for the form */
-export type PodForm = (pods: Pods, brush: Brush, width: number) => Block | undefined;
+export type PodForm = (pods: Pods, brush: NodeBrush, width: number) => Block | undefined;
 
 /** More pods than this are counted. */
 const mostNamed = 12;
@@ -27,13 +27,13 @@ function ifFits(block: Block, width: number): Block | undefined {
 }
 
 /** @returns the whole name, and the short one */
-function namesOf(pod: Pod, brush: Brush, width: number): Phrase[] {
+function namesOf(pod: Pod, brush: NodeBrush, width: number): Phrase[] {
   return [podName(pod, brush, { hasGroup: true, hasRevision: true }), shortNameOf(pod, brush, width)];
 }
 
 /** Among the pods of several workloads, the workload says more than a random suffix. */
-function shortNameOf(pod: Pod, brush: Brush, width: number): Phrase {
-  const pods = brush.scene.kind === 'byNode' ? brush.scene.nodes.flatMap((node) => node.pods.listed) : [];
+function shortNameOf(pod: Pod, brush: NodeBrush, width: number): Phrase {
+  const pods = brush.scene.nodes.flatMap((node) => node.pods.listed);
   const isMixed = pod.group !== '' && pods.some(({ group }) => group !== '' && group !== pod.group);
   const named = (name: string) => podName({ ...pod, name }, brush, { hasRevision: true });
   const room = width - widthOf(named('x')) + 1;
@@ -98,7 +98,7 @@ export const asNames: PodForm = (pods, brush, width) => {
 };
 
 /** The form that always fits: signs or counts, and the word of the pod that is worst off. */
-export function asSigns(pods: Pods, brush: Brush, width: number, height: number): Block {
+export function asSigns(pods: Pods, brush: NodeBrush, width: number, height: number): Block {
   const worst = worstOf(pods.listed);
   const word = worst ? podWord(worst) : [];
   // Before a word, the number of a revision would read as a count.
