@@ -98,13 +98,13 @@ function held(source: string, value: string, now: string | undefined, mayBeSecre
 }
 
 /** As in the kubelet, a later `envFrom` wins over an earlier one, and `env` over both. */
-function variablesOf(state: KernelState, { pod, process, spec }: LiveContainer): HeldValue[] {
+function variablesOf(state: KernelState, { pod, process: { env }, spec }: LiveContainer): HeldValue[] {
   const sourceNamed = (isSecret: boolean, name = '') =>
     `${isSecret ? 'secret' : 'configmap'}/${pod.metadata.namespace}/${name}`;
   const hasWholeSecret = spec.envFrom?.some(({ secretRef }) => secretRef) === true;
   const variables = new Map<string, HeldValue>();
   const add = (name: string, source: string, now: string | undefined) => {
-    const value = Object.hasOwn(process.env, name) ? process.env[name] : undefined;
+    const value = Object.hasOwn(env, name) ? env[name] : undefined;
     if (value !== undefined)
       variables.set(name, { ...held(source, value, now, hasWholeSecret), form: 'variable', name });
   };

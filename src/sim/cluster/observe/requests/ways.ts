@@ -17,6 +17,7 @@ import { isAddress } from '../../../lib/network/resolver.ts';
 import type { Us } from '../../../lib/units.ts';
 import { type Answer, type Asked, answerIn, askedIn } from './contents.ts';
 
+export { isCommand } from '../../../kernel/recorded-calls.ts';
 export type { Answer, Asked, RecordedPacket, SentRequest };
 
 export interface Way {

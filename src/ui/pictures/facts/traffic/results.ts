@@ -1,10 +1,9 @@
 /** The result of a visitor's last request: that of a goal, or a real one, for as long as it says something about the present. */
 
 import { unseen } from '../../../../lessons/goals/goal-state.ts';
-import { isChange } from '../../../../sim/cluster/input-effect.ts';
-import { hasFailed, type Way } from '../../../../sim/cluster/observe/requests/ways.ts';
+import { hasFailed, isCommand, type Way } from '../../../../sim/cluster/observe/requests/ways.ts';
 import type { Input, World } from '../../../../sim/cluster/world.ts';
-import { isCommand } from '../../../../sim/kernel/recorded-calls.ts';
+import { isChange } from '../../../../sim/cluster/world.ts';
 import { text } from '../../../../sim/lib/fields.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { isBuilding } from '../objects/status.ts';

@@ -3,8 +3,8 @@
 import { fullTarget } from '../../../../lessons/run/moments/target.ts';
 import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import type { Way } from '../../../../sim/cluster/observe/requests/ways.ts';
+import { isCommand } from '../../../../sim/cluster/observe/requests/ways.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
-import { isCommand } from '../../../../sim/kernel/recorded-calls.ts';
 import { SECOND } from '../../../../sim/lib/units.ts';
 import { all, targetOf } from '../../subject/objects.ts';
 import { serviceNamed } from '../../subject/services.ts';

@@ -1,8 +1,7 @@
 /** A visitor's strip: second by second for a client that keeps calling, and request by request for the user's commands. */
 
-import { requestsSentBy, type SentRequest, waysOf } from '../../../../sim/cluster/observe/requests/ways.ts';
+import { isCommand, requestsSentBy, type SentRequest, waysOf } from '../../../../sim/cluster/observe/requests/ways.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
-import { isCommand } from '../../../../sim/kernel/recorded-calls.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { revisionOf } from '../pods/pod-of.ts';
 import type { Revision, Visit, Visitor } from '../thing.ts';

@@ -1,11 +1,11 @@
 /** The links that a request would take now, and the requests that have just taken them. */
 
+import { isCut } from '../../../../sim/cluster/observe/network.ts';
 import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
 import { serviceIndexOf } from '../../../../sim/cluster/observe/packets/services.ts';
 import { portsOfPod, processOf } from '../../../../sim/cluster/observe/processes.ts';
 import { hasFailed } from '../../../../sim/cluster/observe/requests/ways.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
-import { isCut } from '../../../../sim/kernel/network/network.ts';
 import { targetOf } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { isPod } from '../pods/ages.ts';

@@ -1,12 +1,11 @@
 /** The NetworkPolicies that pick the pods of a workload, as one wall. Their rules are its doors. */
 
 import { fullTarget } from '../../../../lessons/run/moments/target.ts';
+import { hasRulesOfPolicy } from '../../../../sim/cluster/observe/network.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { directionsOf } from '../../../../sim/k8s/api/kinds/network/networkpolicies.ts';
 import { formatSelector, matchesSelector, selectorOf } from '../../../../sim/k8s/api/selector.ts';
 import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from '../../../../sim/k8s/api/types.ts';
-import { commentOf } from '../../../../sim/linux/netfilter/iptables-rule.ts';
-import { networkOf } from '../../../../sim/linux/network/connection-routing.ts';
 import { all, idOf, targetOf } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { partsOfEntry, podsOfEntry, templateOf, workloadNamed } from '../../subject/workloads.ts';
@@ -46,10 +45,9 @@ export function wallOf({ entries, focus, language, world }: Subject, target: str
 
 /** A policy is only an object, unless a network plugin writes rules for it. */
 function isIgnoredOn({ kernel: { state } }: World, node: string, { metadata }: NetworkPolicy): boolean {
-  if (!state.hosts.get(node)?.powered) return false;
-  const chains = networkOf(state, node).netfilter.tables.get('filter')?.chains.values() ?? [];
-  const comment = `${metadata.namespace}/${metadata.name} `.slice(0, 120);
-  return ![...chains].some(({ rules }) => rules.some((rule) => commentOf(rule).startsWith(comment)));
+  return (
+    state.hosts.get(node)?.powered === true && !hasRulesOfPolicy(state, node, `${metadata.namespace}/${metadata.name}`)
+  );
 }
 
 /** Policies add up: a request passes if any of them allows it. */

@@ -1,11 +1,11 @@
 /** Where a Service leads now. That is up to the rules on the caller's node, so a stale rule leads to a pod that is gone. */
 
+import { isCut } from '../../../../sim/cluster/observe/network.ts';
 import { ruleTreeOf } from '../../../../sim/cluster/observe/packets/rules.ts';
 import { serviceIndexOf, wantedFor } from '../../../../sim/cluster/observe/packets/services.ts';
 import { processOf } from '../../../../sim/cluster/observe/processes.ts';
 import { storedObject } from '../../../../sim/cluster/observe/revisions.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
-import { isCut } from '../../../../sim/kernel/network/network.ts';
 import { splitHostPort } from '../../../../sim/lib/address.ts';
 import { hostsOf } from '../../subject/hosts.ts';
 import { textAt, valuesAt } from '../../subject/objects.ts';
