@@ -110,7 +110,6 @@ export type Point = readonly [x: number, y: number];
 
 /** The least size of what a finger taps. */
 export const targetSize = 44;
-export const lineHeight = 16;
 
 /** In a wide typeface, so that the text fits in every other one too. `drawing.css` has the sizes of these fonts. */
 const letterWidths = { large: 11.6, medium: 9, title: 8.8, text: 6.9, mono: 7.3, code: 6.65 };
@@ -137,12 +136,6 @@ export function fitted(width: number, font: Font, ...texts: readonly string[]): 
 /** A state always has a sign, so that colour is not needed to read it. */
 export function stateWords({ health, word }: State): string {
   return word === '' ? '' : `${glyphs[health]} ${word}`;
-}
-
-/** @returns the left edge and the width of one of `count` equal columns */
-export function column(index: number, count: number, { x, width }: Pick<Rectangle, 'x' | 'width'>, gap: number) {
-  const own = (width - (count - 1) * gap) / count;
-  return { x: Math.round(x + index * (own + gap)), width: Math.floor(own) };
 }
 
 export function contains(outer: Rectangle, inner: Rectangle): boolean {

@@ -1,6 +1,6 @@
 /** Draws the scheduler: nodes as containers, pods as blocks that fill them, and below them the decision about one pod. */
 import type { ReactNode } from 'react';
-import type { Load, PodBlock, SchedulerCloseUp } from '../../../../pictures/close-ups/scheduler/data.ts';
+import type { PodBlock, SchedulerCloseUp } from '../../../../pictures/close-ups/scheduler/data.ts';
 import {
   listOf,
   mostColumns,
@@ -239,13 +239,5 @@ function Judgement(props: { readonly row: NodeRow; readonly summands: readonly S
         );
       })}
     </div>
-  );
-}
-
-export function LoadBar({ requested, allocatable }: Load) {
-  return (
-    <span className="cu-load" aria-hidden="true">
-      <i style={variables({ '--share': Math.min(1, requested / Math.max(1, allocatable)) })} />
-    </span>
   );
 }
