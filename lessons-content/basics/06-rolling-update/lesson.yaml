@@ -17,8 +17,8 @@ world:
   cluster: |
     workers: 1
     images:
-      cafe/menu:1.0: { listens: [80], logs: [menu 1.0 started], http: { /: "Menu 1.0: espresso, tea\n" } }
-      cafe/menu:2.0: { listens: [80], logs: [menu 2.0 started], http: { /: "Menu 2.0: espresso, tea, cake\n" } }
+      cafe/menu:1.0: { listens: [80], readyAfter: 0s, logs: [menu 1.0 started], http: { /: "Menu 1.0: espresso, tea\n" } }
+      cafe/menu:2.0: { listens: [80], readyAfter: 0s, logs: [menu 2.0 started], http: { /: "Menu 2.0: espresso, tea, cake\n" } }
       cafe/web:1.0: { listens: [80], logs: [web 1.0 started], http: { /: "Cafe Luna 1.0\n" } }
       cafe/web:2.0: { listens: [80], logs: [web 2.0 started], http: { /: "Cafe Luna 2.0\n" } }
       cafe/web:3.0: { logs: [web 3.0 started, "fatal: this build has no index.html"], exits: { code: 1, after: 1s } }
