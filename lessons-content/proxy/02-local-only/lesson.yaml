@@ -22,7 +22,7 @@ world:
     - { at: 0s, run: "kubectl drain node-3 --ignore-daemonsets; kubectl uncordon node-3" }
     - { at: 15s, clock: "15:10", run: "kubectl patch service shop -p '{\"spec\":{\"externalTrafficPolicy\":\"Local\"}}'" }
     - { at: 17s, clock: "15:26" }
-picture: [close-up/packet, service/whoami, laptop]
+picture: [close-up/packet, laptop, service/whoami]
 marks: { at: service/shop, en: one node has no local pod, es: un nodo sin pod local }
 steps:
   - { id: look, show: [cluster, shell], ask: { options: [visitor, service, node], answer: node, observeAt: source, shownBy: ["RemoteAddr: 192.168.56.21:"] } }

@@ -145,9 +145,9 @@ export function neutralise(text: string, keepColours = false, column = 0): strin
     .join('\n');
 }
 
-/** Neutralises text that must stay on one line: each newline becomes a space. */
+/** Neutralises text that must stay on one line: each line break becomes a space, and so does a character that would reverse the rest of the row. */
 export function neutraliseLine(text: string): string {
-  return neutralise(text).replaceAll('\n', ' ');
+  return neutralise(text).replace(/[\n\u2028-\u202e\u2066-\u2069]/g, ' ');
 }
 
 function withoutTabs(line: string, column: number): string {

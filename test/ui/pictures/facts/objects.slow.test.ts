@@ -127,6 +127,25 @@ test('a Secret has only keys, and a link only to a pod that has its values', asy
   expect(drawn()).not.toMatch(/espresso|latte/);
 });
 
+test('a copy of a Secret’s value is not drawn, wherever the user has put it', async () => {
+  const { inPod, line, pods, run, things, type } = await open();
+  const probes = `readinessProbe: { httpGet: { path: "/ok?token=espresso", port: 80 } },
+    livenessProbe: { exec: { command: [check espresso] }, failureThreshold: 99 }`;
+  await run(
+    'kubectl create secret generic db --from-literal=KEY=espresso --from-literal=TLS=true',
+    'kubectl create configmap plain --from-literal=URL=db://sam:espresso@db --from-literal=DEBUG=true',
+    busybox('app', `envFrom: [{ configMapRef: { name: plain } }], ${probes}`),
+    'kubectl create deployment web --image=nginx:1.27',
+    'kubectl set env deployment/web A=espresso B=tea',
+    `kubectl get deployment web -o yaml | sed 's/: tea/: espresso/; t; s/: espresso/: tea/' > web.yaml`,
+  );
+  await type(`kubectl exec app -- sh -c 'echo espresso > /tmp/key'`);
+  expect(line('configmap/default/plain')).toBe('plain; DEBUG=true; URL');
+  expect(inPod('app', 'file')).toEqual(['/tmp/key']);
+  expect(line('file/web.yaml')).toContain('A=tea');
+  expect(JSON.stringify([pods(), things(['file/web.yaml'])])).not.toContain('espresso');
+});
+
 test('the files on a volume outlive a pod, and its own files go with it', async () => {
   const { inPod, line, links, run, subject, type, world } = await open('{ workers: 1, addons: { localPath: true } }');
   const claim = 'persistentvolumeclaim/default/orders';

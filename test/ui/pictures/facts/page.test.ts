@@ -8,6 +8,7 @@ test.each([
   ['a line without any clause that goes on and on', 'a line without any clause that…'],
   ['{\n  "orders": 2\n}', '"orders": 2'],
   ['\x1b[2Jhello', '␛[2Jhello'],
+  ['left\u202eright', 'left right'],
   ['', ''],
 ])('the headline of %j is %j', (page, headline) => {
   expect(headlineOf(page)).toBe(headline);

@@ -82,6 +82,8 @@ describe('a Service', { timeout: 60_000 }, () => {
     expect(await look(lesson)).toMatchObject({ visitor: { word: '200 OK' }, wires });
     expect((await look(lesson, true)).wires).toEqual(['client ? web']);
     expect((await look(lessonOf([], [{ ...reach, status: 0 }]))).visitor?.word).toBe('gets through');
+    await run(3, 'kubectl create service clusterip other --tcp=80');
+    expect((await look(lessonOf(['pod/client', 'service/other'], [reach]))).visitor?.word).toBe('');
   });
 
   test('has the pods that it really picks, and while that is secret only its namesake', async () => {

@@ -1,5 +1,7 @@
 /** Makes a user's texts short and safe enough for a row of a thing. */
+import type { World } from '../../../../sim/cluster/world.ts';
 import { cells, neutraliseLine, splitAt } from '../../../words/line.ts';
+import { withoutSecret } from '../secrets.ts';
 import type { Detail } from '../thing.ts';
 import type { ObjectWords } from './words.ts';
 
@@ -14,15 +16,20 @@ export function excerptOf(text: string): string {
   return first === start && cells(line) <= longestCells ? line : `${splitAt(line, longestCells - 1)[0]}…`;
 }
 
+/** For a value that a user has written. @returns nothing if its beginning has the value of a Secret */
+export function publicExcerptOf(world: World, text: string): string {
+  return excerptOf(withoutSecret(world, text.slice(0, 20 * longestCells)));
+}
+
 /** A long path loses its directories. */
 export function endOfPath(path: string): string {
   return excerptOf(cells(path) <= longestCells ? path : path.replace(/^.*\//s, '…/'));
 }
 
 /** The first line of a whole file says nothing about it. */
-export function shortValueOf(text: string, words: ObjectWords): string {
+export function shortValueOf(world: World, text: string, words: ObjectWords): string {
   const count = text.trim().split('\n').length;
-  return count > 1 ? words.lines(count) : excerptOf(text);
+  return count > 1 ? words.lines(count) : publicExcerptOf(world, text);
 }
 
 /** The first rows, and a count of the others. */

@@ -14,7 +14,7 @@ import { SECOND } from '../../../../sim/lib/units.ts';
 import { textAt } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import type { Detail } from '../thing.ts';
-import { endOfPath, excerptOf, firstRows } from './excerpt.ts';
+import { endOfPath, firstRows, publicExcerptOf } from './excerpt.ts';
 import { claimAt, referencesOfPod, usersOf } from './references.ts';
 import { objectWordsIn } from './words.ts';
 
@@ -53,14 +53,14 @@ function hasSecret(pod: Pod): boolean {
   return referencesOfPod(pod).some((target) => target.startsWith('secret/'));
 }
 
-function rowsOf(files: readonly FoundFile[], isPrivate: boolean): Detail[] {
+function rowsOf(world: World, files: readonly FoundFile[], isPrivate: boolean): Detail[] {
   return files
     .filter(({ path }) => !ofPrograms.test(path))
     .sort((a, b) => b.modifiedMs - a.modifiedMs)
     .map(({ content, path }) => ({
       kind: 'file',
       name: endOfPath(path),
-      value: isPrivate || /[^\P{C}\s]/u.test(content.slice(0, 200)) ? '' : excerptOf(content),
+      value: isPrivate || /[^\P{C}\s]/u.test(content.slice(0, 200)) ? '' : publicExcerptOf(world, content),
     }));
 }
 
@@ -97,7 +97,7 @@ export function fileDetailsOf({ language, world }: Subject, pod: Pod): Detail[] 
   const gone = lost.map(
     ({ path }): Detail => ({ kind: 'file', name: endOfPath(path), value: '', word: words.gone, health: 'off' }),
   );
-  return firstRows([...rowsOf(files, hasSecret(pod)), ...gone], words);
+  return firstRows([...rowsOf(world, files, hasSecret(pod)), ...gone], words);
 }
 
 export function filesOfVolume({ language, world }: Subject, volume: KubeObject): Detail[] {
@@ -108,7 +108,7 @@ export function filesOfVolume({ language, world }: Subject, volume: KubeObject):
   if (!directory) return [];
   const isPrivate = directory.isPrivate || seen?.isPrivate === true;
   if (mounted) remember(seenVolumes, world, uid, { ...mounted, isPrivate });
-  const rows = rowsOf(filesIn(world.kernel.state, directory), isPrivate);
+  const rows = rowsOf(world, filesIn(world.kernel.state, directory), isPrivate);
   return firstRows(
     rows.map((row) => ({ ...row, name: row.name.replace(/^\//, '') })),
     objectWordsIn[language],

@@ -10,8 +10,9 @@ import type { KubeObject } from '../../../../sim/k8s/api/types.ts';
 import { isRecord } from '../../../../sim/lib/is-record.ts';
 import { targetOf, textAt, textsAt } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
+import { withoutSecret } from '../secrets.ts';
 import { type Detail, emptyPlace, good, type State, type Thing, warning } from '../thing.ts';
-import { excerptOf, firstRows } from './excerpt.ts';
+import { excerptOf, firstRows, publicExcerptOf } from './excerpt.ts';
 import { neutral } from './status.ts';
 import { type ObjectWords, objectWordsIn } from './words.ts';
 
@@ -47,7 +48,7 @@ export function comparedObjectsOf({ language, world }: Subject, target: string):
     if (!live) return { ...names, ...neutral(words.notApplied), details: summaryOf(file.object) };
     if (isApplied(file, live, viewOf(world)))
       return { ...names, ...good(words.applied), details: summaryOf(file.object) };
-    return { ...names, ...warning(words.differs), details: differencesBetween(file, live, words) };
+    return { ...names, ...warning(words.differs), details: differencesBetween(world, file, live, words) };
   });
 }
 
@@ -84,15 +85,23 @@ function summaryOf(object: KubeObject): Detail[] {
   return fields.flatMap(([name, value]) => (value === '' ? [] : { kind: 'value', name, value: excerptOf(value) }));
 }
 
-function differencesBetween({ object, written }: Described, live: KubeObject, words: ObjectWords): Detail[] {
+function differencesBetween(
+  world: World,
+  { object, written }: Described,
+  live: KubeObject,
+  words: ObjectWords,
+): Detail[] {
   if (object.kind === 'Secret') return [];
   const [before, after] = [live, object].map((each) => JSON.stringify(withFieldsOf(each, written)));
   return differencesOf({ kind: 'object', id: '', at: '', name: object.metadata.name, before, after }).map(
     ({ after: inFile = '', before: inCluster, label }) => ({
       kind: 'value',
       name: excerptOf(label),
-      value: excerptOf(inFile),
-      word: inCluster === '' ? words.differs : words.inCluster(inCluster && excerptOf(inCluster)),
+      value: publicExcerptOf(world, inFile),
+      word:
+        inCluster === undefined || withoutSecret(world, inCluster) !== ''
+          ? words.inCluster(inCluster && excerptOf(inCluster))
+          : words.differs,
       health: 'warning',
     }),
   );

@@ -10,7 +10,7 @@ import type { KubeObject, Pod } from '../../../../sim/k8s/api/types.ts';
 import { targetOf, textAt } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { type Detail, type State, type Thing, unrevealed, warning, working } from '../thing.ts';
-import { endOfPath, excerptOf, firstRows, shortValueOf } from './excerpt.ts';
+import { endOfPath, excerptOf, firstRows, publicExcerptOf, shortValueOf } from './excerpt.ts';
 import { usersOf } from './references.ts';
 import { isBuilding, neutral } from './status.ts';
 import { type ObjectWords, objectWordsIn } from './words.ts';
@@ -26,7 +26,7 @@ export function contentOfSetting(subject: Subject, setting: KubeObject): Pick<Th
     ([key, value]): Detail => ({
       kind: 'value',
       name: excerptOf(key),
-      value: setting.kind === 'ConfigMap' ? shortValueOf(value, words) : '',
+      value: setting.kind === 'ConfigMap' ? shortValueOf(world, value, words) : '',
     }),
   );
   const details = firstRows(rows, words);
@@ -62,7 +62,11 @@ export function valueDetailsOf(subject: Subject, pod: Pod): Detail[] {
     form === 'variable' || !isCurrent || excerptOf(value) === value.trim();
   const rows = held.filter(isTelling).map((each): Detail => {
     const { form, isCurrent, isOrphan, name, value } = each;
-    const row = { kind: 'value', name: endOfPath(name), value: shortValueOf(value ?? '', words) } as const;
+    const row = {
+      kind: 'value',
+      name: endOfPath(name),
+      value: shortValueOf(subject.world, value ?? '', words),
+    } as const;
     if (isCurrent) return value === undefined ? { ...row, word: words.current } : row;
     if (isOrphan && form !== 'file') return { ...row, word: words.copied };
     const word = form === 'file' ? words.notUpdated : value === undefined ? words.oldCopy : words.copied;
@@ -74,13 +78,13 @@ export function valueDetailsOf(subject: Subject, pod: Pod): Detail[] {
 }
 
 /** The entry `env/board/MENU_URL` asks for a variable that is written in the pod itself. */
-function askedVariablesOf({ entries }: Subject, { metadata, spec }: Pod): Detail[] {
+function askedVariablesOf({ entries, world }: Subject, { metadata, spec }: Pod): Detail[] {
   return entries.flatMap((entry): Detail[] => {
     const [kind, workload, name] = entry.split('/');
     if (kind !== 'env' || !metadata.name.startsWith(`${workload}-`)) return [];
     const variable = spec.containers.flatMap(({ env = [] }) => env).find((each) => each.name === name);
     return variable?.value === undefined
       ? []
-      : [{ kind: 'value', name: variable.name, value: excerptOf(variable.value) }];
+      : [{ kind: 'value', name: variable.name, value: publicExcerptOf(world, variable.value) }];
   });
 }

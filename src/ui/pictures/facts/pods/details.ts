@@ -127,11 +127,11 @@ function probesOf(subject: Subject, pod: Pod): Detail[] {
   return orNone(subject, 'probes', 'probe', probes, words.noProbes);
 }
 
-/** A command may hold a password, so only its program is named. */
+/** A query or a command may hold a password, so only the path or the program is named. */
 function actionOf({ exec, grpc, httpGet, tcpSocket }: Probe): string {
-  if (httpGet) return `GET ${httpGet.path ?? '/'}`;
+  if (httpGet) return `GET ${httpGet.path?.replace(/\?.*/s, '') ?? '/'}`;
   if (tcpSocket) return `TCP ${tcpSocket.port}`;
-  return grpc ? `gRPC ${grpc.port}` : `exec ${exec?.command?.[0] ?? ''}`;
+  return grpc ? `gRPC ${grpc.port}` : `exec ${exec?.command?.[0]?.split(' ')[0] ?? ''}`;
 }
 
 function resourcesOf(subject: Subject, pod: Pod): Detail[] {

@@ -1,19 +1,14 @@
 /** The beginning of the page that a visitor got. A page may print a Secret, so it is left out whenever it might. */
 
-import { objectsOf, untilChanged } from '../../../../sim/cluster/observe/objects.ts';
 import { pageOf, type Way } from '../../../../sim/cluster/observe/requests/ways.ts';
 import { storedObject } from '../../../../sim/cluster/observe/revisions.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
-import { decodeBase64 } from '../../../../sim/lib/base64.ts';
 import { clip, neutraliseLine } from '../../../words/line.ts';
 import { valuesAt } from '../../subject/objects.ts';
+import { withoutSecret } from '../secrets.ts';
 
 const shortAnswer = 20;
 const longestAnswer = 32;
-/** A shorter value is a part of many texts by chance. */
-const shortestSecret = 3;
-/** Of a longer value, such as a key or a release, only the beginning is looked for. */
-const comparedLength = 24;
 
 const secretFields = [
   'spec.volumes.secret',
@@ -24,22 +19,9 @@ const secretFields = [
   ]),
 ];
 
-const secretValues = untilChanged(['secrets'], (state) =>
-  objectsOf(state, 'secrets')
-    .flatMap((secret) => Object.values(valuesAt(secret, 'data')[0] ?? {}).map(String))
-    .flatMap((encoded) => [encoded, decodeBase64(encoded.slice(0, 2 * comparedLength)) ?? ''])
-    .map((value) => value.trim().slice(0, comparedLength))
-    .filter(({ length }) => length >= shortestSecret),
-);
-
 export function answerOf(world: World, way: Way): string {
   const page = pageOf(world.kernel.state, way.id);
   return page === '' || mayKnowSecret(world, way) ? '' : headlineOf(withoutSecret(world, page));
-}
-
-/** @returns the text, or nothing if it contains the value of a Secret */
-export function withoutSecret({ kernel }: World, text: string): string {
-  return text === '' || secretValues(kernel.state).some((value) => text.includes(value)) ? '' : text;
 }
 
 /** Whether a pod that has worked on the request has a Secret. It may print an old value, or a part of one, which no comparison finds. */

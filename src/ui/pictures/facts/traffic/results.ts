@@ -5,9 +5,11 @@ import { hasFailed, isCommand, type Way } from '../../../../sim/cluster/observe/
 import type { Input, World } from '../../../../sim/cluster/world.ts';
 import { isChange } from '../../../../sim/cluster/world.ts';
 import { text } from '../../../../sim/lib/fields.ts';
+import { serviceNamed } from '../../subject/services.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { isBuilding } from '../objects/status.ts';
-import { answerOf, headlineOf, withoutSecret } from './page.ts';
+import { withoutSecret } from '../secrets.ts';
+import { answerOf, headlineOf } from './page.ts';
 import {
   destinationOf,
   type Loss,
@@ -115,7 +117,9 @@ function resultOfGoals(subject: Subject, { from, url, way }: Sender): Result | u
     const state = focus?.goals[id] ?? unseen;
     const isSent = state.wasOpen || state.since !== undefined;
     const isOwn = 'from' in predicate && isFrom(predicate, from);
-    return isOwn && isSent && (url ?? predicate.to) === predicate.to ? { predicate, state } : [];
+    return isOwn && isSent && (url ?? predicate.to) === predicate.to && !leadsElsewhere(world, predicate.to, from, way)
+      ? { predicate, state }
+      : [];
   });
   const onWay = goals.filter(({ predicate }) => way.includes(targetsOfUrl(world, predicate.to, from).at(-1) ?? ''));
   const results = (onWay.length > 0 || isBuilding(subject) ? onWay : goals).map(({ predicate, state }): Result => {
@@ -136,6 +140,13 @@ function resultOfGoals(subject: Subject, { from, url, way }: Sender): Result | u
     };
   });
   return results.find(({ isWell }) => !isWell) ?? results[0];
+}
+
+/** A request to another Service says nothing about the one that is drawn. */
+function leadsElsewhere(world: World, url: string, from: string, way: readonly string[]): boolean {
+  const targets = targetsOfUrl(world, url, from);
+  const isOther = (target: string) => isService(target) && !way.includes(target) && serviceNamed(world, target);
+  return way.length === 1 && way.some(isService) && targets.some(isOther);
 }
 
 /** A goal sends its request in a copy of the cluster, which leaves only its outcome. */
