@@ -47,6 +47,7 @@ test('a rollout has two ReplicaSets with a hue each, and a rollback brings the f
   expect(await hues()).toEqual([0, 1]);
   await type('kubectl rollout status deployment/web', 'sleep 3');
   expect(boxesOf(await owner('deployment/web'))).toEqual(['1:1.27 0/0 gone gone', '2:1.28 2/2 ready ready']);
+  expect((await owner('deployment/web', true)).owners.at(-1)?.revision?.hue).toBeUndefined();
   await run();
   expect(await hues()).toEqual([1]);
   expect(revisionOf(await subject(), first?.key ?? '')).toEqual({ number: 1, hue: 0, tag: '1.27' });
@@ -113,11 +114,11 @@ test('a pod is never green while no container runs, and a container that outlive
   await run('ssh node-1 systemctl start kubelet');
   await type('ssh cp-1 mv /etc/kubernetes/manifests/kube-apiserver.yaml /root', 'sleep 5', 'fault inject power node-1');
   expect(await pod('deployment/web')).toMatchObject({ lifecycle: 'gone', word: 'no power' });
-  expect(await pod('deployment/web', true)).toMatchObject({ lifecycle: 'ready', health: 'unrevealed' });
+  expect(await pod('deployment/web', true)).toMatchObject({ word: 'not running', health: 'unrevealed' });
   await run('fault heal power node-1', 'sleep 30');
   expect(await pod('deployment/web')).toMatchObject({ lifecycle: 'failing', word: 'not running' });
   expect(await owner('deployment/web')).toMatchObject({ health: 'broken', word: '0/1' });
-  expect(await owner('deployment/web', true)).toMatchObject({ health: 'unrevealed', word: '1/1' });
+  expect(await owner('deployment/web', true)).toMatchObject({ health: 'unrevealed', word: '0/1' });
 });
 
 test('a Job counts its completions, and a CronJob has its latest Jobs and its next run', async () => {

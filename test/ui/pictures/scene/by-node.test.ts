@@ -43,6 +43,14 @@ test('pods pile up where they stop, and the component that stops them stays secr
   ]);
 });
 
+test('the missing Service of a route stays secret', async () => {
+  const { byNode, type } = await openMachines();
+  await type('kubectl create ingress shop --rule="shop.example/*=frnot:80"');
+  const names = async (isSecret: boolean) =>
+    (await byNode(['ingress/shop'], isSecret)).entrances.flat().map(({ name }) => name);
+  expect([await names(true), await names(false)]).toEqual([['shop'], ['shop', 'frnot']]);
+});
+
 test('a ReplicaSet without a Deployment lacks pods too, and counts those without an owner', async () => {
   const { machines, run } = await openMachines();
   const spec = `{ replicas: 3, selector: { matchLabels: { run: solo } },
@@ -118,6 +126,9 @@ test('on bare machines, what is not built yet is dashed and no fault, unlike a u
   expect(await faults(['machine/cp-1'])).toEqual(['API server: not running']);
   expect(await faults(['machine/cp-1'], true)).toEqual([]);
   expect((await machines(['machine/cp-1'])).plane.etcd.health).toBe('good');
+  await run('ssh cp-1 systemctl stop etcd');
+  const secret = (await machines(['machine/cp-1'], true)).plane;
+  expect([secret.etcd.isMissing, secret.scheduler.isMissing]).toEqual([false, true]);
 });
 
 test('the pod network shows a range that two nodes use, and missing routes', async () => {

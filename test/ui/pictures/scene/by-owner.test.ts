@@ -23,11 +23,12 @@ const tier = (name: string, rest = '') => [
 test('a Service stands above the workload that it is meant for, and above the others that it picks once that is no secret', async () => {
   const { line, run } = await openCluster();
   const lesson = lessonOf(['pod/client', 'service/web']);
+  const noWires = 'Links are not drawn while you look for the cause';
   const both = async () => [await line(lesson, true), await line(lesson)];
   await run(web, client, 'kubectl expose deployment web --port=80 --selector=app=wbe');
-  expect(await both()).toEqual(['client → (web)[web 2/2]', 'client → (web)[web 2/2]']);
+  expect(await both()).toEqual([`client → (web)[web 2/2]; ${noWires}`, 'client → (web)[web 2/2]']);
   await run('kubectl run green --image=nginx:1.27 -l app=wbe');
-  expect(await both()).toEqual(['client → (web)[web 2/2]', 'client → (web)[web 2/2]<green>']);
+  expect(await both()).toEqual([`client → (web)[web 2/2]; ${noWires}`, 'client → (web)[web 2/2]<green>']);
   await run('kubectl delete service web', 'kubectl create service externalname web --external-name=web.example');
   expect(await both()).toEqual(['client → (web)', 'client → (web)']);
 });

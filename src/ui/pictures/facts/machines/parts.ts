@@ -1,5 +1,5 @@
 /** The state of one program on one machine: a component, or a program of the learner. */
-import { isRemoved, isUnitStarted } from '../../../../sim/cluster/observe/machines.ts';
+import { fileOn, isRemoved, isUnitStarted } from '../../../../sim/cluster/observe/machines.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { PartView, ProgramView } from '../../../cluster/parts-view.ts';
 import { partOfProgram } from '../../../cluster/stand-ins.ts';
@@ -38,7 +38,10 @@ export function stateOfPart(machines: Machines, { health, host, id, name, state 
   // Installing the package starts the kubelet, which keeps exiting until it is configured.
   const keepsExiting = isBeingBuilt && name !== 'kubelet' && isUnitStarted(world.kernel, host, name);
   const isUnstarted = (state === 'notStarted' && !keepsExiting) || (isAbsent && isBeingBuilt);
-  if (isUnstarted && (isBeingBuilt || !isSecret)) return emptyPlace(words.notStarted);
+  // A unit that somebody has stopped may be the cause.
+  const isUnbuilt = () =>
+    isBeingBuilt && fileOn(world.kernel.state, host, `/etc/systemd/system/${name}.service`) === undefined;
+  if (isUnstarted && (!isSecret || isUnbuilt())) return emptyPlace(words.notStarted);
   if (isSecret) return unrevealed;
   if (health === 'good') return good(words.running);
   if (health === 'working') return working(words.starting);

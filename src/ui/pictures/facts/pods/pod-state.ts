@@ -2,6 +2,7 @@
 import { runningContainersOf } from '../../../../sim/cluster/observe/close-ups/node-pods.ts';
 import { isOver, isTrue } from '../../../../sim/cluster/observe/objects.ts';
 import { memoryOf } from '../../../../sim/cluster/observe/processes.ts';
+import { kubectlConnectionError } from '../../../../sim/cluster/observe/requests/kubectl-connection.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { Pod as ApiPod } from '../../../../sim/k8s/api/types.ts';
 import { podView } from '../../../cluster/cluster-view.ts';
@@ -22,8 +23,12 @@ export function stateOfPod(subject: Subject, pod: ApiPod): PodState {
       : { lifecycle: 'gone', ...emptyPlace(words.deleted) };
   const reported = reportedStateOf(subject, pod);
   if (node === '' || isOver(pod) || !world.kernel.state.hosts.has(node)) return reported;
-  // Green would be false, and red would tell more than `kubectl get`.
-  if (focus?.isSecret) return reported.health === 'good' && !runs() ? { ...reported, health: 'unrevealed' } : reported;
+  if (focus?.isSecret) {
+    if (reported.health !== 'good' || runs()) return reported;
+    // Green would be false, and red would tell more than `kubectl get`. Without an API server, not even that says Ready.
+    const isPrinted = kubectlConnectionError(world.kernel) === undefined;
+    return { ...(isPrinted ? reported : { lifecycle: 'starting', word: words.notRunning }), health: 'unrevealed' };
+  }
   if (hasNoPower(subject, node)) return { lifecycle: 'gone', ...emptyPlace(words.noPower) };
   const isSilent = !isReporting(world, node);
   if (isSilent && runs() && reported.lifecycle !== 'failing')

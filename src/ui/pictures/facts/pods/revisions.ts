@@ -92,10 +92,11 @@ function revisionsIn(subject: Subject, namespace = ''): ReadonlyMap<string, Revi
   return revisions;
 }
 
-/** Which workloads a Service picks, and their images, would give a cause away. */
+/** Which workloads a Service picks, their images, and a rollout that has just ended would give a cause away. */
 function readRevisions({ focus, world }: Subject, namespace: string): Map<string, Revision> {
   const isSecret = focus?.isSecret === true;
-  const lately = new Set(deletionsWithin(world, answerSeconds).map(({ object }) => object.owners[0]?.uid));
+  const deletions = isSecret ? [] : deletionsWithin(world, answerSeconds);
+  const lately = new Set(deletions.map(({ object }) => object.owners[0]?.uid));
   const shared = isSecret ? [] : servicesIn(world, namespace).map((service) => rivalsBehind(world, service));
   const families = [
     ...servingIn(world, namespace).map((workload) => versionsOf(world, workload, lately)),

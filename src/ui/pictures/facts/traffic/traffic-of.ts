@@ -68,7 +68,7 @@ export function trafficOf(subject: Subject, callers: readonly Caller[], targets:
   const [first] = callers;
   return {
     links: [...links.values()],
-    trips: callers.flatMap((caller) => tripsOf(world, caller, addresses)).slice(-mostTrips),
+    trips: callers.flatMap((caller) => tripsOf(subject, caller, addresses)).slice(-mostTrips),
     gone: [...new Map(gone.map((each) => [each.pod.key, each])).values()],
     proxy: first?.node
       ? proxyOn(subject, first.node, services.find(({ wiring }) => wiring.caller === first)?.wiring)
@@ -150,14 +150,20 @@ function isClosed(world: World, service: string, target: string): boolean {
   return ports.length > 0 && !ports.some(({ port }) => open.includes(port));
 }
 
-function tripsOf(world: World, { requests, visitor, way: stops }: Caller, ends: ReadonlyMap<string, End>): Trip[] {
+function tripsOf(subject: Subject, caller: Caller, ends: ReadonlyMap<string, End>): Trip[] {
+  const [{ world }, { requests, visitor, way: stops }] = [subject, caller];
+  // A public name may lead out of this cluster.
+  const [name = '', next = ''] = stops;
+  const leadsAway =
+    name.startsWith('dns/') && isService(next) && !reachedByName(subject, name, [caller]).includes(next);
   return requests
     .filter((way) => way.port !== 0 && world.now - (way.endedAt ?? way.at) < tripUs)
     .map((way) => {
       const { pod } = lastLegOf(way).server ?? {};
       const isAtProxy = way.route !== undefined && lastLegOf(way) === way;
       const end = pod && !isAtProxy ? `pod/${pod.namespace}/${pod.name}` : ends.get(destinationOf(way))?.key;
-      const passed = end === undefined ? stops.slice(0, stops.findIndex((stop) => !isName(stop)) + 1) : [...stops, end];
+      const inside = end === undefined ? stops.slice(0, stops.findIndex((stop) => !isName(stop)) + 1) : [...stops, end];
+      const passed = leadsAway ? [name] : inside;
       return { key: String(way.id), way: [...new Set([visitor.key, ...passed])], isAnswered: !hasFailed(way) };
     });
 }

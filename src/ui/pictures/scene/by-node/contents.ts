@@ -85,7 +85,10 @@ function entrancesOf(
   chosen: readonly string[],
 ): string[][] {
   const called = callers.map(({ way }) => way.filter((target) => isService(target) || isRoute(target)));
-  const routes = chosen.filter(isRoute).map((route) => [route, ...calleesOf(world, route).slice(0, 1)]);
+  // While the cause is secret, a backend that is missing or unexpected would give it away.
+  const routes = chosen
+    .filter(isRoute)
+    .map((route) => [route, ...(focus?.isSecret ? [] : calleesOf(world, route).slice(0, 1))]);
   const ofStage = entries.includes('stage')
     ? [...(focus?.firstPicture ?? []).map(fullTarget).filter(isService), ...newestService(world)]
     : [];

@@ -25,9 +25,13 @@ export function notesOf(subject: Subject, groups: readonly Group[], leftOut: rea
     ...pods.listed.flatMap((pod) => symptomOfPods(pod.key, [pod]) ?? symptomOfRestarts(subject, pod.key) ?? []),
   ]);
   const names = leftOut.slice(0, mostNames).map(shortName);
+  // Elsewhere, a Service without wires is one that picks no pod.
+  const lacksWires =
+    subject.focus?.isSecret && tiers.some(({ owners, services }) => services.length > 0 && owners.length > 0);
   const facts = [
     ...(groups.length === 0 ? [words.noApplication] : []),
     ...(leftOut.length > 0 ? [words.leftOut(names, leftOut.length - names.length)] : []),
+    ...(lacksWires ? [words.noWires] : []),
   ];
   return [
     ...notesOnPower(subject, groups),

@@ -9,6 +9,7 @@ const english = {
   upToDate: (count: number) => `${count} up to date`,
   noPower: (machines: readonly string[], more: number) => `${listed(machines, more)}: no power`,
   noApplication: 'No application runs in this cluster yet',
+  noWires: 'Links are not drawn while you look for the cause',
   leftOut: (names: readonly string[], more: number) => `also: ${listed(names, more)}`,
 };
 
@@ -18,6 +19,7 @@ const spanish: typeof english = {
   upToDate: (count) => (count === 1 ? '1 actualizado' : `${count} actualizados`),
   noPower: (machines, more) => `${listed(machines, more)}: sin corriente`,
   noApplication: 'Aún no hay ninguna aplicación en este clúster',
+  noWires: 'Los enlaces no se dibujan mientras buscas la causa',
   leftOut: (names, more) => `además: ${listed(names, more)}`,
 };
 

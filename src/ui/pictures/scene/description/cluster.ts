@@ -172,7 +172,12 @@ function byNodeSentences(speaker: Speaker, scene: ByNodeScene): string[] {
     ...groupedBy(parts.filter(hasWord), ({ kind }) => kind).flatMap((alike) =>
       statesOf(speaker, alike, onHosts(alike[0].kind)),
     ),
-    ...statesOf(speaker, plane.machines, onHosts(words.controlPlane)),
+    // A machine that is built by hand may run components, and still be no node.
+    ...statesOf(
+      speaker,
+      plane.machines.map((each) => ({ ...each, isMissing: false })),
+      onHosts(words.controlPlane),
+    ),
     ...statesOf(speaker, components.filter(hasWord)),
     ...detailsOf(speaker, components),
     ...components.flatMap((component) => copySentences(speaker, component, onHosts(component.name))),
@@ -249,7 +254,8 @@ function attentionSentences(
   { attention }: ClusterScene,
   things: ReadonlyMap<string, Thing>,
 ): string[] {
-  const lit = attention.read.flatMap((key) => things.get(key) ?? []).filter(({ key }) => key !== 'kubectl');
+  // The copy of a component has only the name of its machine.
+  const lit = attention.read.flatMap((key) => things.get(key) ?? []).filter(({ shape }) => shape !== 'component');
   const isChoice = [...things.values()].some(
     (thing) =>
       !thing.isMissing &&

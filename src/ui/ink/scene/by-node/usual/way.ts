@@ -33,6 +33,8 @@ export function entranceOf(things: readonly Thing[], brush: NodeBrush, isBrief =
 
 function arrowBetween(from: Thing | undefined, to: Thing | undefined, { scene }: NodeBrush): Phrase {
   if (!from || !to) return [];
+  const isLinked = scene.links.some((link) => link.from === from.key && link.to === to.key);
+  if (from.shape === 'route' && !isLinked) return [span('  ')];
   return [endsBetween(scene, from, to) ? span('╌✗', 'bad') : span('─▸', 'border')];
 }
 
