@@ -67,7 +67,7 @@ test('a container that outlives its kubelet and its pod is still on its node, un
   await run(web, 'kubectl run old --image=nginx:1.27');
   await run('ssh node-1 systemctl stop kubelet', 'kubectl delete pod old --force', 'sleep 45');
   expect(await faults(['nodes'], true)).toEqual(['node-1: NotReady']);
-  expect(await faults(['nodes'])).toEqual(['node-1: NotReady', 'kubelet: removed']);
+  expect(await faults(['nodes'])).toEqual(['node-1: NotReady', 'kubelet: not running']);
   expect([(await podsOn(true)).length, (await podsOn(false)).at(-1)?.name]).toEqual([2, 'old']);
   await run('fault inject power node-1');
   expect((await machines(['nodes'], true)).nodes[0]?.isMissing).toBeUndefined();

@@ -47,7 +47,9 @@ export function stateOfPart(machines: Machines, { health, host, id, name, state 
   if (health === 'working') return working(words.starting);
   if (state === 'off') return emptyPlace(words.noPower);
   if (state === 'frozen' || state === 'refuses') return { health, word: words[state] };
-  return isAbsent ? { ...broken(words.removed), isMissing: true } : broken(words.down);
+  // systemd starts these two, so nothing of theirs was removed.
+  const word = isAbsent && name !== 'kubelet' && name !== 'containerd' ? words.removed : words.down;
+  return { ...broken(word), isMissing: isAbsent };
 }
 
 export function programThingOf(program: ProgramView, language: Language, name = program.file): Thing {
