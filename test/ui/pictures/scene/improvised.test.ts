@@ -93,12 +93,12 @@ describe('the stage of a talk', { timeout: 60_000 }, () => {
 
   it('leaves gaps while the visitor is frozen, also when they are long past', async () => {
     const signal = (name: string) => `ssh cp-2 pkill -${name} -f state/begun`;
-    const picture = await run(`sleep 3; ${signal('STOP')}`, 6);
+    const picture = await run(`sleep 3; ${signal('STOP')}`, 7);
     expect(picture.visitors[0]).toMatchObject({ word: 'frozen' });
-    expect(stripOf(picture, 8)).toMatch(/^#+\.{4,6}$/);
+    expect(stripOf(picture, 8)).toMatch(/^#+\.{6,7}$/);
     expect(textsOf(picture)).toContain('silence');
     expect(describeScene(picture).join(' ')).toContain('No requests are sent.');
-    expect(stripOf(await run(signal('CONT'), 15), 23)).toMatch(/^#+\.{4,6}#+$/);
+    expect(stripOf(await run(signal('CONT'), 15), 24)).toMatch(/^#+\.{5,7}#+$/);
   });
 
   it('shows no silence for a client that is slow, or waits for its timeout', async () => {
