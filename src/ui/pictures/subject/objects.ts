@@ -6,6 +6,7 @@ import type { Kind } from '../../../sim/k8s/api/kind.ts';
 import { findKind } from '../../../sim/k8s/api/kinds.ts';
 import type * as Api from '../../../sim/k8s/api/types.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';
+import { MomentMemo } from './moment-memo.ts';
 
 interface Kinds {
   ClusterRole: Api.RoleObject;
@@ -41,6 +42,8 @@ interface Kinds {
 type Index = ReadonlyMap<string, readonly Api.KubeObject[]>;
 
 const indexes = new Map<string, (state: World['kernel']['state']) => Index>();
+/** Finding the cluster's store looks at every machine. */
+const presentIndexes = new MomentMemo<string, Index>();
 
 /** Lists each object under '', under its namespace, and under the uid of each owner. */
 function indexOf(objects: readonly Api.KubeObject[]): Index {
@@ -57,18 +60,27 @@ function indexOf(objects: readonly Api.KubeObject[]): Index {
 }
 
 /** @param within  a namespace, or the uid of an owner */
-export function all<Kind extends keyof Kinds>({ kernel }: World, kind: Kind, within = ''): Kinds[Kind][] {
+export function all<Kind extends keyof Kinds>(world: World, kind: Kind, within = ''): Kinds[Kind][] {
   const read = indexes.get(kind) ?? untilChanged([kind], (state) => indexOf(objectsOf(state, kind)));
   indexes.set(kind, read);
-  return (read(kernel.state).get(within) ?? []).filter((object): object is Kinds[Kind] => object.kind === kind);
+  const index = presentIndexes.read(world, kind, () => read(world.kernel.state));
+  return (index.get(within) ?? []).filter((object): object is Kinds[Kind] => object.kind === kind);
 }
 
 export function named<Item extends Api.KubeObject>(objects: readonly Item[], name: unknown): Item | undefined {
   return objects.find(({ metadata }) => metadata.name === name);
 }
 
-export function targetOf({ kind, metadata }: Api.KubeObject): string {
-  return `${kind.toLowerCase()}/${metadata.namespace ?? 'default'}/${metadata.name}`;
+/** A scene looks up thousands of pods by their targets, which is much faster with a string that was used before. */
+const targets = new WeakMap<Api.KubeObject, string>();
+
+export function targetOf(object: Api.KubeObject): string {
+  const known = targets.get(object);
+  if (known) return known;
+  const { kind, metadata } = object;
+  const target = `${kind.toLowerCase()}/${metadata.namespace ?? 'default'}/${metadata.name}`;
+  targets.set(object, target);
+  return target;
 }
 
 /** The X-ray does not open custom resources. */

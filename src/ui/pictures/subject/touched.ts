@@ -6,6 +6,7 @@ import { kindOfResource } from '../../../sim/k8s/api/kinds.ts';
 import { parseApiPath } from '../../../sim/k8s/api/path.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
+import { MomentMemo } from './moment-memo.ts';
 import { all, targetOf, textAt } from './objects.ts';
 import { isOfSystem, topOwnerOf, workloadsIn } from './workloads.ts';
 
@@ -26,6 +27,7 @@ const undrawn = /^(node|event|lease|endpoints|endpointslice|controllerrevision)\
 const changingSubresources = /^(|approval|binding|ephemeralcontainers|eviction|finalize|resize|scale|status)$/;
 
 const lastTouches = memoizeLast<Touch[]>();
+const presentApplications = new MomentMemo<string | undefined, readonly string[]>();
 
 /** @returns the last touched first, also those that are gone. A pod stands for its workload, and Helm's record for its release. */
 export function touchesSince(world: World, sinceUs: number): Touch[] {
@@ -72,6 +74,10 @@ export function exists(world: World, target: string): boolean {
  * @param namespace  without it, all but those of the system
  */
 export function applicationsIn(world: World, namespace?: string): string[] {
+  return [...presentApplications.read(world, namespace, () => readApplications(world, namespace))];
+}
+
+function readApplications(world: World, namespace: string | undefined): string[] {
   const workloads = [...workloadsIn(world, namespace), ...all(world, 'ReplicaSet', namespace).filter(isAlone)];
   const hasWorkload = ({ metadata }: KubeObject) => /Set$|^Job$/.test(metadata.ownerReferences?.[0]?.kind ?? '');
   const objects = [

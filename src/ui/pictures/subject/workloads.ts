@@ -6,17 +6,23 @@ import { storedObject } from '../../../sim/cluster/observe/revisions.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { matchesSelector, parseSelector } from '../../../sim/k8s/api/selector.ts';
 import type { CronJob, DaemonSet, Deployment, Job, Pod, ReplicaSet, StatefulSet } from '../../../sim/k8s/api/types.ts';
+import { MomentMemo } from './moment-memo.ts';
 import { all, named, targetOf } from './objects.ts';
 
 export type WorkloadObject = CronJob | DaemonSet | Deployment | Job | StatefulSet;
 
 const workloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'CronJob', 'Job'] as const;
 
+const presentWorkloads = new MomentMemo<string | undefined, readonly WorkloadObject[]>();
+const presentOwners = new MomentMemo<string | undefined, ReadonlyMap<unknown, WorkloadObject>>();
+
 /** Without the Jobs of CronJobs, for which their CronJob stands. */
-export function workloadsIn(world: World, namespace?: string): WorkloadObject[] {
-  return workloadKinds
-    .flatMap((kind) => all(world, kind, namespace))
-    .filter(({ metadata }) => metadata.ownerReferences?.[0]?.kind !== 'CronJob');
+export function workloadsIn(world: World, namespace?: string): readonly WorkloadObject[] {
+  return presentWorkloads.read(world, namespace, () =>
+    workloadKinds
+      .flatMap((kind) => all(world, kind, namespace))
+      .filter(({ metadata }) => metadata.ownerReferences?.[0]?.kind !== 'CronJob'),
+  );
 }
 
 export function workloadKindOf(entry: string): WorkloadObject['kind'] | undefined {
@@ -49,8 +55,15 @@ export function podsOfWorkload(world: World, workload: ReplicaSet | WorkloadObje
 export function ownerOf(world: World, { metadata }: Pod): WorkloadObject | undefined {
   const uid = metadata.ownerReferences?.[0]?.uid;
   if (uid === undefined) return undefined;
-  return workloadsIn(world, metadata.namespace).find((workload) =>
-    [workload, ...childrenOf(world, workload)].some((each) => each.metadata.uid === uid),
+  return presentOwners.read(world, metadata.namespace, () => workloadsByUid(world, metadata.namespace)).get(uid);
+}
+
+/** A workload is also found by the uids of its children. */
+function workloadsByUid(world: World, namespace: string | undefined): Map<unknown, WorkloadObject> {
+  return new Map(
+    workloadsIn(world, namespace).flatMap((workload) =>
+      [workload, ...childrenOf(world, workload)].map(({ metadata }) => [metadata.uid, workload] as const),
+    ),
   );
 }
 

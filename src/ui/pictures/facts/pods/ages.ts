@@ -24,7 +24,9 @@ export function isRecent(world: World, time: string | undefined): boolean {
 }
 
 export function oldestFirst({ metadata: a }: KubeObject, { metadata: b }: KubeObject): number {
-  const [one, other] = [`${a.creationTimestamp} ${a.name}`, `${b.creationTimestamp} ${b.name}`];
+  const field = a.creationTimestamp === b.creationTimestamp ? 'name' : 'creationTimestamp';
+  const one = a[field] ?? '';
+  const other = b[field] ?? '';
   return one < other ? -1 : Number(one > other);
 }
 

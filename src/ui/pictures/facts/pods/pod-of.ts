@@ -5,6 +5,7 @@ import { storedObject } from '../../../../sim/cluster/observe/revisions.ts';
 import type { Pod as ApiPod } from '../../../../sim/k8s/api/types.ts';
 import type { Health } from '../../../words/health.ts';
 import { splitPodName } from '../../../words/pod-name.ts';
+import { MomentMemo } from '../../subject/moment-memo.ts';
 import { all, targetOf } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { isOfSystem } from '../../subject/workloads.ts';
@@ -43,23 +44,30 @@ export function podThingsOf(subject: Subject, pods: readonly ApiPod[], boxCount 
   return pods.map((pod) => (pods.length > boxCount * mostDetailed ? plainPodOf : podOf)(subject, pod));
 }
 
+const presentPods = new MomentMemo<ApiPod, Pod>();
+
 /** Without its details, which cost more than the rest. */
 function plainPodOf(subject: Subject, pod: ApiPod): Pod {
-  const key = targetOf(pod);
-  return {
-    ...namesOf(pod.metadata.name),
-    ...stateOfPod(subject, pod),
-    key,
-    id: key,
-    node: pod.spec.nodeName ?? '',
-    revision: revisionOfPod(subject, pod),
+  const { focus, language, world } = subject;
+  const make = (): Pod => {
+    const key = targetOf(pod);
+    const place = { key, id: key, node: pod.spec.nodeName ?? '', revision: revisionOfPod(subject, pod) };
+    // With several spreads, V8 takes many times as long.
+    return Object.assign(namesOf(pod.metadata.name), stateOfPod(subject, pod), place);
   };
+  return presentPods.read(world, pod, make, language, focus?.isSecret);
 }
 
 function namesOf(whole: string): Pick<Pod, 'details' | 'group' | 'kind' | 'name' | 'shape'> {
   const { end, owner } = splitPodName(whole);
-  const names = /^-\w{5}$/.test(end) ? { group: owner, name: end.slice(1) } : { group: '', name: whole };
-  return { ...names, shape: 'pod', kind: 'Pod', details: [] };
+  const isGenerated = /^-\w{5}$/.test(end);
+  return {
+    group: isGenerated ? owner : '',
+    name: isGenerated ? end.slice(1) : whole,
+    shape: 'pod',
+    kind: 'Pod',
+    details: [],
+  };
 }
 
 /** The users' pods that the API no longer has: those that were deleted a moment ago, and containers that have outlived their pod. */

@@ -5,6 +5,7 @@ import type { World } from '../../../../sim/cluster/world.ts';
 import { matchesSelector, selectorOfMap } from '../../../../sim/k8s/api/selector.ts';
 import type { Pod, Service, StringMap } from '../../../../sim/k8s/api/types.ts';
 import { SECOND } from '../../../../sim/lib/units.ts';
+import { MomentMemo } from '../../subject/moment-memo.ts';
 import { all, named, targetOf } from '../../subject/objects.ts';
 import { serviceNamed } from '../../subject/services.ts';
 import { ownerOf, podsOfEntry, templateOf, workloadsIn } from '../../subject/workloads.ts';
@@ -44,13 +45,21 @@ export function picks(service: Service, labels: StringMap | undefined): boolean 
 
 /** Without those that have ended or are being deleted. */
 export function podsPickedBy(world: World, service: Service): Pod[] {
+  if (!hasSelector(service)) return [];
+  const selector = selectorOfMap(service.spec.selector);
   return all(world, 'Pod', service.metadata.namespace).filter(
-    (pod) => picks(service, pod.metadata.labels) && !isOver(pod) && !pod.metadata.deletionTimestamp,
+    (pod) => matchesSelector(selector, pod.metadata.labels) && !isOver(pod) && !pod.metadata.deletionTimestamp,
   );
 }
 
+const presentEndpoints = new MomentMemo<string, readonly Endpoint[]>();
+
 /** Each pod once, also if it has addresses of both families. */
-export function endpointsOf(world: World, target: string): Endpoint[] {
+export function endpointsOf(world: World, target: string): readonly Endpoint[] {
+  return presentEndpoints.read(world, target, () => readEndpoints(world, target));
+}
+
+function readEndpoints(world: World, target: string): Endpoint[] {
   const { namespace, name } = partsOfTarget(target);
   const endpoints = all(world, 'EndpointSlice', namespace)
     .filter(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name)

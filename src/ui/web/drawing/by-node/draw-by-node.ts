@@ -1,14 +1,15 @@
 /** Draws the arrangement by node, from top to bottom: the visitors with what they call, the nodes, and the control plane. */
 
+import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { ByNodeScene } from '../../../pictures/scene/cluster-scene.ts';
 import { levelsOf } from '../../../pictures/scene/levels.ts';
 import { type Drawing, type Shape, type Size, stateWords, type Wire } from '../../frame/drawing.ts';
 import type { DrawingRoom } from '../room.ts';
 import type { Context } from '../shapes/context.ts';
-import { type Choice, drawingOf, fitScene, type Layout } from '../shapes/fit.ts';
+import { type Choice, drawingOf, type Fitted, fitScene, type Layout } from '../shapes/fit.ts';
 import { flow, loose, type Piece, row, space, stack, text } from '../shapes/piece.ts';
 import { shapeAt, wiringOf } from '../shapes/wires.ts';
-import { fontsOf, forms, type NodeContext } from './form.ts';
+import { fontsOf, type NodeContext } from './form.ts';
 import { planeWiringOf } from './messages.ts';
 import { nodesPiece } from './nodes.ts';
 import { isOneBox, planePiece } from './plane.ts';
@@ -21,10 +22,15 @@ const sideWidth = 250;
 /** The usual size of the stage before it is enlarged. */
 const stage = { width: 620, height: 400 };
 
+/** The messages travel in many frames of one scene. */
+const lastFitted = memoizeLast<Fitted>();
+
 export function drawByNode(scene: ByNodeScene, room: DrawingRoom): Drawing {
-  const { isLarge = false, traffic } = room;
+  const { controls, height, isLarge = false, traffic, width } = room;
   const layout: Layout = (context, size) => firstThatFits(context, scene, size, isLarge);
-  const { context, piece, zoom } = fitScene(scene, room, layout, isLarge ? stageChoices(scene, room) : undefined);
+  const { context, piece, zoom } = lastFitted([scene, controls, width, height, isLarge], () =>
+    fitScene(scene, room, layout, isLarge ? stageChoices(scene, room) : undefined),
+  );
   // The wires of settings and claims would cross the whole drawing. Each pod has their values and mounts among its details.
   const requests = wiringOf(
     context,
@@ -62,15 +68,13 @@ function stageChoices(scene: ByNodeScene, { height, width }: DrawingRoom): Choic
 
 /** Only the smaller pods come with the shorter forms, so a large room shows everything. */
 function firstThatFits(context: Context, scene: ByNodeScene, room: Size, isLarge: boolean): Piece {
-  const isShortened = context.isTight && !context.level.isSpare;
-  const pieces = forms
-    .slice(0, isShortened ? forms.length : 1)
-    .map((form) =>
-      withObjects({ ...context, form, isLarge, fonts: fontsOf(context, isLarge, room.width) }, scene, room.width),
-    );
-  return (
-    pieces.find(({ height, width }) => width <= room.width && height <= room.height) ?? pieces.at(-1) ?? space(0, 0)
-  );
+  const pieceIn = (form: NodeContext['form']) =>
+    withObjects({ ...context, form, isLarge, fonts: fontsOf(context, isLarge, room.width) }, scene, room.width);
+  const fits = ({ height, width }: Piece) => width <= room.width && height <= room.height;
+  if (!context.isTight || context.level.isSpare) return pieceIn('whole');
+  // If the shortest form does not fit, no other does.
+  const least = pieceIn('least');
+  return fits(least) ? ([pieceIn('whole'), pieceIn('short')].find(fits) ?? least) : least;
 }
 
 function withObjects(context: NodeContext, scene: ByNodeScene, width: number): Piece {

@@ -6,10 +6,10 @@ import type { Context } from '../shapes/context.ts';
  * `whole`: everything has its card. `short`: what is well loses its words, and the nodes' programs go.
  * `least`: a control plane that is well is one box, and only the first objects and Services stay.
  */
-export const forms = ['whole', 'short', 'least'] as const;
+type Form = 'least' | 'short' | 'whole';
 
 export interface NodeContext extends Context {
-  readonly form: (typeof forms)[number];
+  readonly form: Form;
   /** The drawing is for a room, or for the first page. */
   readonly isLarge: boolean;
   /** For the names and the states of machines and components. */

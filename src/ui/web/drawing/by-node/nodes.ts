@@ -22,8 +22,8 @@ export function nodesPiece(context: NodeContext, { isClosed, nodes }: ByNodeScen
   // The stage has no room to repeat the name of its only workload.
   const groups = new Set(nodes.flatMap(({ pods }) => pods.listed.map(({ group }) => group)));
   const showsGroup = context.level.pods === 'names' && (groups.size > 1 || !context.isLarge);
-  const sized = (height: number) =>
-    nodes.map((node) => nodePiece(context, node, { width: share, height, isClosed, showsGroup }));
+  const boxes = nodes.map((node) => nodeBox(context, node, { width: share, isClosed, showsGroup }));
+  const sized = (height: number) => boxes.map((box) => box(height));
   const pieces = sized(Math.max(0, ...sized(0).map(({ height }) => height)));
   const rows = [pieces.slice(0, columns), pieces.slice(columns)];
   return stack(
@@ -34,12 +34,12 @@ export function nodesPiece(context: NodeContext, { isClosed, nodes }: ByNodeScen
 
 interface NodeRoom {
   readonly width: number;
-  readonly height: number;
   readonly isClosed: boolean;
   readonly showsGroup: boolean;
 }
 
-function nodePiece(context: NodeContext, node: NodeBox, { height, isClosed, showsGroup, width }: NodeRoom): Piece {
+/** @returns the node's box for a least height */
+function nodeBox(context: NodeContext, node: NodeBox, { isClosed, showsGroup, width }: NodeRoom) {
   const inner = width - 2 * marginOf(context);
   const pods = within(podsPiece(context, node.key, node.pods, inner, { showsGroup }), roomForPods(context), 0.5, 0);
   const state = isTrouble(node) || node.isMissing ? statePiece(node, inner) : nothing;
@@ -51,7 +51,8 @@ function nodePiece(context: NodeContext, node: NodeBox, { height, isClosed, show
   const options = { width, title: name, corner: row([isStateBeside ? state : nothing, controls], 8) };
   const boxed = (room: number) =>
     boxPiece(context, node, stack([within(upper, { height: room }, 0.5, 0), parts], 6), options);
-  return boxed(upper.height + Math.max(0, height - boxed(0).height));
+  const lowest = boxed(0);
+  return (height: number) => (height > lowest.height ? boxed(upper.height + height - lowest.height) : lowest);
 }
 
 /** Where the kubelet has a switch, a kube-proxy without one is left out while it is well. */
