@@ -22,13 +22,13 @@ const sideWidth = 250;
 /** The usual size of the stage before it is enlarged. */
 const stage = { width: 620, height: 400 };
 
-/** The messages travel in many frames of one scene. */
+/** The messages travel in many frames of one scene, and each frame from the worker brings a copy of it. */
 const lastFitted = memoizeLast<Fitted>();
 
 export function drawByNode(scene: ByNodeScene, room: DrawingRoom): Drawing {
   const { controls, height, isLarge = false, traffic, width } = room;
   const layout: Layout = (context, size) => firstThatFits(context, scene, size, isLarge);
-  const { context, piece, zoom } = lastFitted([scene, controls, width, height, isLarge], () =>
+  const { context, piece, zoom } = lastFitted([JSON.stringify([scene, controls]), width, height, isLarge], () =>
     fitScene(scene, room, layout, isLarge ? stageChoices(scene, room) : undefined),
   );
   // The wires of settings and claims would cross the whole drawing. Each pod has their values and mounts among its details.
