@@ -45,7 +45,8 @@ export function byNodeOf(subject: Subject): ByNodeScene {
   );
   const every = [...own, ...unlisted, ...traffic.gone.map(({ pod }) => pod)];
   // A visitor stands above the nodes. If it is a part of the user's application, it also keeps its place on its node.
-  const twice = showsAllMade(subject) ? own.filter(({ group }) => group !== '').map(({ key }) => key) : [];
+  const isReplica = (key: string) => own.some((pod) => pod.key === key && pod.group !== '');
+  const twice = showsAllMade(subject) ? callers.map(({ visitor }) => visitor.key).filter(isReplica) : [];
   const visitors = callers.map(({ visitor }) => ({ ...visitor, key: senderKey(visitor.key, twice) }));
   const pods = [...new Map(every.map((pod) => [pod.key, pod])).values()].filter(
     ({ key }) => !visitors.some((visitor) => visitor.key === key),
