@@ -82,13 +82,15 @@ function visitorSentences(speaker: Speaker, visitor: Visitor, things: readonly T
     .flatMap(({ revision }) => (revision?.hue === undefined ? [] : revision.number));
   const numbers = [...new Set(revisions)].sort((a, b) => a - b).map(words.revision);
   const isFailing = isFault(visitor) && word !== '';
+  // The pause of a visitor that is frozen or gone is no gap between two requests.
+  const hasStopped = (visitor.health === 'warning' || visitor.isMissing) && visits.at(-1)?.outcome === 'silent';
   // Each request may get another page if several revisions answer, or if a page names its pod.
   const isSteady = numbers.length < 2 && !things.some((each) => each.shape === 'pod' && answer.includes(each.name));
   return [
     calling,
     ...visitSentences(
       speaker,
-      visits.map(({ outcome }) => outcome),
+      (hasStopped ? visits.slice(-1) : visits).map(({ outcome }) => outcome),
     ),
     ...(isFailing ? [`${name}: ${word}`] : []),
     ...(numbers.length > 0 ? [words.answersFrom(listOf(speaker, numbers))] : []),
