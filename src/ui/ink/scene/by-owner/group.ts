@@ -70,7 +70,7 @@ function countThatFits(lead: readonly Station[], tiers: readonly Tier[], pen: Pe
 function framed(frame: Thing, content: Block, pen: Pen): Block {
   const title = headingOf(frame, pen, { isBrief: pen.form.isBrief && pen.level.pods !== 'names' }, pen.form.hasFrames);
   const details = detailRows(frame, pen);
-  const inside = content.height > 0 ? content : lines([[span(partWordsIn[pen.scene.language].empty, 'dim')]]);
+  const inside = content.height > 0 ? content : lines([[span(partWordsIn[pen.scene.language].noPods, 'dim')]]);
   if (!pen.form.hasFrames)
     return keyed(
       frame.key,

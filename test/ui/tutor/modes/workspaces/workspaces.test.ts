@@ -68,7 +68,7 @@ function start(more: object = {}, runs: object = {}) {
     lessonList: {} as never,
     sandbox,
     shell: () => undefined,
-    openPrompt: () => ({ terminal: { editor: {} } }) as never,
+    openPrompt: () => ({ terminal: { editor: {} }, tell() {} }) as never,
     isPresented: (id) => id === options.presented,
     isInChosenTalk,
     onLeft: () => note('left'),
