@@ -85,7 +85,7 @@ describe('waiting', () => {
   );
 
   test.each([
-    [true, 40],
+    [true, 43],
     [false, 0],
   ])('for a pod that does not end, in a demo: %s, takes %d s', async (isDemo, seconds) => {
     const { world } = plainWorld({ objects: ['pod/a metadata: { deletionTimestamp: "2999-01-01T00:00:00Z" }'] });
