@@ -75,6 +75,8 @@ export interface ByNodeScene extends Arranged {
   readonly isClosed: boolean;
   /** Things that are on no node, the most important first: workloads without their pods, settings, claims, add-ons, a project's programs. */
   readonly objects: readonly Thing[];
+  /** The number of further objects and entrances, which a medium only counts. */
+  readonly furtherCount?: number | undefined;
   /** The big screen draws it in the place of the nodes. */
   readonly closeUp?: CloseUp | undefined;
   /** Set while `slowly` plays on the big screen. */

@@ -51,6 +51,13 @@ test('the missing Service of a route stays secret', async () => {
   expect([await names(true), await names(false)]).toEqual([['shop'], ['shop', 'frnot']]);
 });
 
+test('the objects that get no place are counted', async () => {
+  const { run, subject } = await openCluster();
+  await run('for n in $(seq 11); do kubectl create configmap menu-$n; done');
+  const { furtherCount, objects } = byNodeOf(await subject());
+  expect([objects.length, furtherCount]).toEqual([8, 3]);
+});
+
 test('a ReplicaSet without a Deployment lacks pods too, and counts those without an owner', async () => {
   const { machines, run } = await openMachines();
   const spec = `{ replicas: 3, selector: { matchLabels: { run: solo } },

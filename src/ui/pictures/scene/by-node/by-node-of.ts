@@ -85,6 +85,7 @@ export function byNodeOf(subject: Subject): ByNodeScene {
     plane,
     isClosed: network.length === 0 && !showsComponents(machines, plane, nodes),
     objects: [...otherProgramsOf(machines), ...contents.objects],
+    furtherCount: contents.furtherCount,
     links: [],
     trips: sent.trips,
     // The box of a pod says its node.

@@ -29,6 +29,7 @@ export interface Contents {
   /** Targets, each list in the order of a request. */
   readonly entrances: readonly (readonly string[])[];
   readonly objects: readonly Thing[];
+  readonly furtherCount: number;
 }
 
 const mostEntrances = 4;
@@ -53,14 +54,19 @@ export function contentsOf(subject: Subject, callers: readonly Caller[]): Conten
   const showsAll = !focus || isStage || namedOf(subject).length === 0 || named.length + pods.length === 0;
   // The talk and the first screen are about the components, and name no object but their website's Service.
   const showsObjects = !isStage || focus?.lesson.demo !== undefined;
+  const [entrances, objects] = [
+    entrancesOf(subject, callers, chosen),
+    showsObjects ? objectsOf(subject, ofChosen) : [],
+  ];
   return {
     pods: [...new Set([...(showsAll ? all(world, 'Pod').filter(isOfUsers) : []), ...pods])],
     workloads: [...new Set([...(showsAll ? workloadsOfUsers(subject) : []), ...named])],
-    entrances: entrancesOf(subject, callers, chosen),
+    entrances: entrances.slice(0, mostEntrances),
     objects: [
-      ...(showsObjects ? objectsOf(subject, ofChosen) : []),
+      ...objects.slice(0, mostObjects).map((target) => thingOf(subject, target)),
       ...addons.map((addon) => withoutPods(subject, addon)),
     ],
+    furtherCount: entrances.slice(mostEntrances).length + objects.slice(mostObjects).length,
   };
 }
 
@@ -99,8 +105,7 @@ function entrancesOf(
   const isNew = (target: string) => !drawn.has(target) && drawn.add(target) !== undefined;
   return (own.length > 0 ? own : [ofStage.slice(0, 1)])
     .map((way) => way.filter(isNew))
-    .filter(({ length }) => length > 0)
-    .slice(0, mostEntrances);
+    .filter(({ length }) => length > 0);
 }
 
 function newestService(world: Subject['world']): string[] {
@@ -113,16 +118,18 @@ function newestService(world: Subject['world']): string[] {
 }
 
 /** A workload brings its claims for the entry `volumes`. */
-function objectsOf(subject: Subject, chosen: readonly string[]): Thing[] {
+function objectsOf(subject: Subject, chosen: readonly string[]): string[] {
   const claims = subject.entries.includes('volumes') ? chosen.flatMap((target) => usesOf(subject, target).claims) : [];
   const targets = [
     ...chosen.filter((target) => !hasOwnPlace(target)),
     ...claims.flatMap((claim) => chainOf(subject, claim)),
   ];
-  return [...new Set(targets)].slice(0, mostObjects).map((target) => {
-    const workload = workloadNamed(subject.world, target);
-    return workload ? withoutPods(subject, workload) : objectThingOf(subject, target);
-  });
+  return [...new Set(targets)];
+}
+
+function thingOf(subject: Subject, target: string): Thing {
+  const workload = workloadNamed(subject.world, target);
+  return workload ? withoutPods(subject, workload) : objectThingOf(subject, target);
 }
 
 /** Its pods stand on their nodes. */

@@ -41,12 +41,16 @@ export function wayPiece(context: NodeContext, scene: ByNodeScene, width: number
   return stack([hasStrip ? wideStripPiece(context, first, width) : nothing, within(way, { height })], isTight ? 6 : 12);
 }
 
-export function objectsPiece(context: NodeContext, { language, objects }: ByNodeScene, width: number): Piece {
+export function objectsPiece(
+  context: NodeContext,
+  { furtherCount = 0, language, objects }: ByNodeScene,
+  width: number,
+): Piece {
   const shown =
     context.form === 'least'
       ? objects.filter(({ key }) => isPointedAt(context, key)).slice(0, 1)
       : objects.slice(0, mostObjects[context.form]);
-  const left = objects.length - shown.length;
+  const left = objects.length - shown.length + furtherCount;
   const more =
     left > 0 && shown.length > 0 ? loose('more objects', text(drawingWords[language].more(left), 'text')) : nothing;
   return flow([...shown.map((thing) => cardPiece(context, thing)), more], width, [8, 6]);

@@ -57,16 +57,17 @@ export function shelvesOf(brush: NodeBrush, levels: readonly Level[], width: num
     ...entrances.slice(1).map((way) => firstThatFits([entranceOf(way, brush), entranceOf(way, brush, true)], width)),
   ];
   if (things.length + ways.length === 0) return [];
+  const listed = [...ways.filter((way) => widthOf(way) <= width), ...moreOf(brush, 0)];
   const inRows = (level: Level, isBrief = false) => {
     const phrases = things.map((thing) => inRow(thing, { ...brush, level }, width, isBrief));
-    return flowed([...phrases, ...ways.filter((way) => widthOf(way) <= width)], width, wideGap);
+    return flowed([...phrases, ...listed], width, wideGap);
   };
   const named = levels.filter(({ pods }) => pods === 'names');
   const shelves = named.flatMap((level): Shelf[] => {
     const kind = level.isSpare ? 'spare' : level.details.length > 0 ? 'asked' : 'plain';
     const hasDetails = things.some((thing) => detailRows(thing, { ...brush, level }).length > 0);
     const cards =
-      hasDetails && stacked([cardsOf(things, { ...brush, level }, width), lines(flowed(ways, width, wideGap))]);
+      hasDetails && stacked([cardsOf(things, { ...brush, level }, width), lines(flowed(listed, width, wideGap))]);
     const forms = [...(cards && cards.width <= width ? [cards] : []), lines(inRows(level))];
     return kind === 'plain' || hasDetails ? forms.map((form) => ({ ...form, kind })) : [];
   });
@@ -99,10 +100,13 @@ function cardsOf(things: readonly Thing[], brush: NodeBrush, width: number): Blo
 }
 
 /** The first phrases in one row, and the number of the others. */
-function counted(phrases: readonly Phrase[], { scene }: NodeBrush, width: number): Phrase {
-  const forms = phrases.map((_, dropped) => {
-    const more = dropped > 0 ? [span(partWordsIn[scene.language].more(dropped), 'dim')] : [];
-    return separated([...phrases.slice(0, phrases.length - dropped), more], twoSpaces);
-  });
+function counted(phrases: readonly Phrase[], brush: NodeBrush, width: number): Phrase {
+  const forms = phrases.map((_, dropped) =>
+    separated([...phrases.slice(0, phrases.length - dropped), ...moreOf(brush, dropped)], twoSpaces),
+  );
   return firstThatFits(forms, width);
+}
+
+function moreOf({ scene: { furtherCount = 0, language } }: NodeBrush, dropped: number): Phrase[] {
+  return dropped + furtherCount > 0 ? [[span(partWordsIn[language].more(dropped + furtherCount), 'dim')]] : [];
 }
