@@ -1,7 +1,7 @@
 /** The instances that stand on a chart, and the controls of a chart and of a cluster's scene. */
 import { expect, test } from 'vitest';
 import { processOf } from '../../../../src/sim/cluster/observe/processes.ts';
-import { createWorld, NAMED_CLUSTERS, type World } from '../../../../src/sim/cluster/world.ts';
+import type { World } from '../../../../src/sim/cluster/world.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { chartMechanism } from '../../../../src/ui/pictures/charts/mechanism.ts';
 import { sourceOf } from '../../../../src/ui/pictures/charts/sources.ts';
@@ -78,7 +78,7 @@ const subjectOf = (world: World, ...entries: string[]) =>
   ({ world, entries, language: 'en', focus: undefined }) as const;
 const places = (controls: readonly PictureControl[] = []) => controls.map(({ at }) => general(at));
 const web = ['deployment/default/web', 'pod/default/web-*'];
-const nodes = ['node-1', 'node-2', 'node-3'];
+const _nodes = ['node-1', 'node-2', 'node-3'];
 
 test.each([
   ['pod', [...web, web[1]]],
@@ -90,15 +90,18 @@ test.each([
   expect(chartMechanism(name).pictureOf(subject) !== undefined).toBe(name !== 'nothing');
 });
 
-test('a scene has the controls of the first workload, of the machines, and of the components that have one copy', () => {
+test('a scene has a control on each of its workloads, pods, machines and components', () => {
+  const kindsOf = (isSwitched: boolean) =>
+    new Set(healthy.cluster.controls('en', isSwitched).map(({ at }) => general(at).replace(/^node-\d/, 'node-*')));
+  const ofWeb = ['deployment/default/web', 'pod/default/web-*'];
   const components = ['kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager'].map(
     (name) => `cp-1/${name}`,
   );
-  const inScene = (world: World, kind: string) => places(controlsOf(subjectOf(world), { kind } as never));
-  expect(places(healthy.cluster.controls('en'))).toEqual([...web, ...nodes, 'cp-1', ...components]);
-  expect(inScene(healthy.world, 'machines')).toEqual(places(healthy.cluster.controls('en')));
-  expect(inScene(createWorld(NAMED_CLUSTERS.ha, 1), 'machines')).toEqual([...nodes, 'cp-1', 'cp-2', 'cp-3']);
-  expect(inScene(healthy.world, 'empty')).toEqual([]);
+  expect(kindsOf(true)).toEqual(new Set(ofWeb));
+  expect(kindsOf(false)).toEqual(
+    new Set([...ofWeb, 'node-*', 'node-*/kubelet', 'node-*/kube-proxy', 'cp-1', ...components]),
+  );
+  expect(controlsOf(subjectOf(healthy.world), { kind: 'empty' } as never)).toEqual([]);
 });
 
 broken.world.inject({ type: 'write-file', host: 'node-1', path: '/root/etcd.yaml', content: '' });

@@ -9,7 +9,7 @@ import { pressInDocument } from '../../../../../src/ui/tutor/prompt/text-editor/
 import { Editors } from '../../../../../src/ui/tutor/prompt/text-editor/editors.ts';
 import { fakeProvider } from '../../../ink/fake-cluster.ts';
 import { type Parts, type Spy, saveProblem, settle, stubTutor, text } from '../../stub-tutor.ts';
-import { callsOf, type Row, spies } from './give.ts';
+import { callsOf, type Row } from './give.ts';
 
 const subjects = [
   'cp-1/etcd',
@@ -20,7 +20,7 @@ const subjects = [
 ];
 
 const base = (spy: Spy): Parts => ({
-  cluster: { ...fakeProvider(), subjects: () => subjects, ...spies(spy, 'chooseScene') },
+  cluster: { ...fakeProvider(), subjects: () => subjects },
   folding: {
     reply: ({ markdown, output }: { markdown: string; output?: string[] }) => spy('reply')(markdown, output?.join('|')),
   },
@@ -29,9 +29,6 @@ const base = (spy: Spy): Parts => ({
 
 const xray = (partId: string) => ({ type: 'overlay.opened', overlay: 'xray', partId });
 const over = (overlay: string) => ({ state: { overlays: [overlay] } });
-const scenes = (own: string, other: string) => ({
-  cluster: { scene: (_: string, isOther?: boolean) => ({ kind: isOther ? other : own }) },
-});
 const filtered = (target: string, query = '') => ({ type: 'filter.changed', target, query });
 const glossary = (query: string) => ({ type: 'window.opened', window: 'glossary', query });
 const attaching = (result: unknown) => ({ cluster: { attach: async () => result } });
@@ -58,9 +55,6 @@ test.each<Row>([
   ['xray - etcd', over('xray'), [{ type: 'link.followed', id: 'cp-1/etcd' }]],
   ['xray xray etcd', over('xray'), [xray('cp-1/etcd')]],
   [`xray - ${memoryLink}`, {}, ['memory.toggled']],
-  ['chooseScene', scenes('path', 'machines'), []],
-  ['chooseScene', scenes('path', 'path'), ['chooseScene machines', { type: 'overlay.opened', overlay: 'map' }]],
-  ['chooseScene', { ...scenes('machines', 'path'), ...over('map') }, ['chooseScene path']],
   ['filter filter web', {}, [filtered('shell', 'web')]],
   ['filter / a', { model: { screen: 'list' } }, [filtered('lessons', 'a')]],
   ['filter / a', { model: { screen: 'welcome', window: 'help' } }, [filtered('help', 'a')]],

@@ -51,7 +51,6 @@ describe('among the views,', () => table([
   ['map', 'opens', {}, [unzoomed, mapOpened]],
   ['map', 'closes again', { overlay: 'map' }, [unzoomed, closed]],
   ['map', 'replaces the X-ray', { state: { overlays: ['xray'] } }, [{ type: 'overlays.closed' }, unzoomed, mapOpened]],
-  ['map', "chooses the sandbox's scene", { screen: 'sandbox' }, [unzoomed, mapOpened, effect('chooseScene')]],
   ['timeline', 'opens', {}, { type: 'overlay.opened', overlay: 'timeline' }],
   ['compare', 'toggles', {}, { type: 'comparison.toggled' }],
   ['help', 'opens', {}, { type: 'window.opened', window: 'help' }],
