@@ -109,7 +109,7 @@ describe('a learner plays my-operator with a command', { timeout: 120_000 }, () 
   test('another project does not get the command', async () => {
     app.tutor.begin('my-scheduler');
     await app.settled();
-    expect(app.tutor.cluster.scene('en')).toMatchObject({ scheduler: { name: 'scheduler.sh' } });
+    expect(app.tutor.cluster.scene('en')).toMatchObject({ plane: { scheduler: { name: 'scheduler.sh' } } });
     expect(app.screen()).not.toContain('not your own program');
     await app.run('python3 scheduler.py');
     await app.sees(/For that language[^$]*--starter[▌\s]+python/);

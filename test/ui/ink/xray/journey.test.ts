@@ -97,13 +97,14 @@ test('`map` switches the scene in place and back, also from the X-ray', async ()
   const app = open();
   await app.run('kubectl create deploy web --image=nginx:1.27; kubectl expose deploy web --port=80');
   for (const leave of [() => app.run('map'), () => app.press('esc')]) {
-    expect(app.screen()).toContain('( web )');
+    expect(app.screen()).toContain('╭ node-1');
     await app.run('xray etcd');
     await app.run('map');
     await app.run('echo still here');
-    expect(app.screen()).toMatch(/\( API server \)[\s\S]*\n still here/);
+    expect(app.screen()).toMatch(/╰ Deployment web[\s\S]*\n still here/);
+    expect(app.screen()).not.toContain('╭ node-1');
     await leave();
-    expect(app.screen()).not.toContain('API server');
+    expect(app.screen()).toContain('╭ node-1');
   }
 });
 
