@@ -26,7 +26,6 @@ const spanish = [
 const TO_REWORD: Readonly<Record<string, string>> = {
   'src/lessons/goals/words-es.ts': 'pod estático',
   'src/ui/pictures/close-ups/kubelet/words.ts': 'pod estático',
-  'src/ui/pictures/facts/pods/words.ts': 'pod estático',
   'src/ui/tutor/modes/project/words.ts': 'anew',
 };
 

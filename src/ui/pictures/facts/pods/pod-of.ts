@@ -6,19 +6,21 @@ import type { Pod as ApiPod } from '../../../../sim/k8s/api/types.ts';
 import type { Health } from '../../../words/health.ts';
 import { splitPodName } from '../../../words/pod-name.ts';
 import { MomentMemo } from '../../subject/moment-memo.ts';
-import { all, targetOf } from '../../subject/objects.ts';
+import { targetOf } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { isOfSystem } from '../../subject/workloads.ts';
 import { good, isFault, isTrouble, type Lifecycle, type Pod, type Pods, type Revision, warning } from '../thing.ts';
 import { isPod, justDeletedPods } from './ages.ts';
 import { detailsOfPod } from './details.ts';
-import { stateOfPod } from './pod-state.ts';
+import { isReporting, stateOfPod } from './pod-state.ts';
 import { revisionOfPod } from './revisions.ts';
 import { podWords } from './words.ts';
 
 const mostListed = 24;
 /** No medium has room for the details of more pods in one box. */
 const mostDetailed = 12;
+/** More pods than this are only counted. */
+const mostExamined = 200;
 
 /** The order in which counts are shown. */
 const lifecycles: readonly Lifecycle[] = [
@@ -41,7 +43,21 @@ export function podOf(subject: Subject, pod: ApiPod): Pod {
 
 /** The pods of one or several boxes in this order, with their details if they are few. */
 export function podThingsOf(subject: Subject, pods: readonly ApiPod[], boxCount = 1): Pod[] {
-  return pods.map((pod) => (pods.length > boxCount * mostDetailed ? plainPodOf : podOf)(subject, pod));
+  const thingOf =
+    pods.length > mostExamined ? countedPodOf : pods.length > boxCount * mostDetailed ? plainPodOf : podOf;
+  return pods.map((pod) => thingOf(subject, pod));
+}
+
+const readyPods = new WeakMap<ApiPod, Pod>();
+
+/** A Ready pod is not examined again until its object changes, or its node stops reporting. */
+function countedPodOf(subject: Subject, pod: ApiPod): Pod {
+  const known = readyPods.get(pod);
+  if (known && isReporting(subject.world, known.node) && known.revision?.hue === revisionOfPod(subject, pod)?.hue)
+    return known;
+  const thing = plainPodOf(subject, pod);
+  if (thing.lifecycle === 'ready' && thing.health === 'good' && !thing.isUnreported) readyPods.set(pod, thing);
+  return thing;
 }
 
 const presentPods = new MomentMemo<ApiPod, Pod>();
@@ -75,15 +91,22 @@ export function unlistedPodsOf(subject: Subject): Pod[] {
   const { focus, language, world } = subject;
   if (focus?.isSecret) return [];
   const deleted = justDeletedPods(subject).filter(({ metadata }) => !isOfSystem(metadata.namespace));
-  const known = new Set([...all(world, 'Pod'), ...deleted].map((pod) => `${pod.spec.nodeName} ${targetOf(pod)}`));
-  const strays = [...podsThatRun(world.kernel.state)].flatMap(([placed, { name, namespace, node }]): Pod[] => {
-    if (known.has(placed) || isOfSystem(namespace)) return [];
+  const isKnown = (target: string, node: string) => {
+    const stored = storedObject(world.kernel.state, target);
+    const pods = [...(stored?.isDeleted === false && isPod(stored.object) ? [stored.object] : []), ...deleted];
+    return pods.some((pod) => pod.spec.nodeName === node && targetOf(pod) === target);
+  };
+  const strays = [...podsThatRun(world.kernel.state).values()].flatMap(({ name, namespace, node }): Pod[] => {
+    const isStatic = name.endsWith(`-${node}`);
+    // A kubelet that hears from the API stops the containers of a deleted pod.
+    if (isOfSystem(namespace) || (!isStatic && isReporting(world, node))) return [];
+    const target = `pod/${namespace}/${name}`;
+    if (isKnown(target, node)) return [];
     // A static pod needs no API server.
-    const state = name.endsWith(`-${node}`)
+    const state = isStatic
       ? { ...good(podWords[language].staticPod), isUnreported: true }
       : warning(podWords[language].stillRuns);
     // The API may have a new pod of this name on another node.
-    const target = `pod/${namespace}/${name}`;
     const key = storedObject(world.kernel.state, target)?.isDeleted === false ? `${target}@${node}` : target;
     return [{ ...namesOf(name), ...state, key, node, lifecycle: 'ready', isUnreported: true }];
   });

@@ -86,7 +86,8 @@ function hasFirstProcess({ kernel }: World, { metadata, spec }: ApiPod): boolean
   return kernel.state.processes.get(id)?.log.includes(`_${metadata.uid}/`) === true;
 }
 
-function isReporting({ kernel }: World, node: string): boolean {
+/** Whether the node's kubelet runs and reaches the API, so that the status of its pods is at most a moment old. */
+export function isReporting({ kernel }: World, node: string): boolean {
   const process = kernel.state.processes.get(`${node}/kubelet`);
   return process?.paused === false && memoryOf(process, 'kubelet')?.leaseFailures === 0;
 }

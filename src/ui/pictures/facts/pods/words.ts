@@ -30,7 +30,7 @@ const spanish: PodWords = {
   notReady: 'sin Ready',
   notRunning: 'caído',
   stillRuns: 'aún en marcha',
-  staticPod: 'pod estático',
+  staticPod: 'static pod',
   noPower: 'sin corriente',
   deleted: 'borrado',
   restarts: (count) => (count === 1 ? '1 reinicio' : `${count} reinicios`),

@@ -9,7 +9,7 @@ const english = {
 };
 
 const spanish: typeof english = {
-  controlPlane: 'plano de control',
+  controlPlane: 'control plane',
   missing: (count) => (count === 1 ? 'falta 1 pod' : `faltan ${count} pods`),
   without: (name) => `sin ${name}`,
   silent: 'silencio',
