@@ -35,7 +35,7 @@ const es: Words = {
   withoutNode: 'sin nodo:',
   without: (name) => `sin ${name}`,
   you: 'tú',
-  controlPlane: 'plano de control',
+  controlPlane: 'control plane',
   on: 'en',
   roles: {
     scheduler: 'elige nodos',

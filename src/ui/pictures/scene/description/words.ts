@@ -86,7 +86,7 @@ const es: DescriptionWords = {
   revision: (number) => `revisión ${number}`,
   on: (what, where) => `${what} en ${where}`,
   withoutNode: 'Sin nodo',
-  controlPlane: 'El plano de control',
+  controlPlane: 'El control plane',
   leader: (component, machine) => `El líder de ${component} está en ${machine}`,
   holds: (frame, things) => `${frame} contiene ${things}`,
   guards: (wall, things) => `${wall} protege ${things}`,
