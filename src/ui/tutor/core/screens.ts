@@ -15,7 +15,7 @@ export const SCREENS = [
 
 export type Screen = (typeof SCREENS)[number];
 
-/** Views that open over a screen. `map` only switches the screen's scene between the path and the machines. */
+/** Views that open over a screen. `map` only switches the screen's scene between its two arrangements. */
 export const OVERLAYS = ['map', 'xray', 'trace', 'timeline', 'why', 'menu', 'editor', 'pager'] as const;
 
 export type Overlay = (typeof OVERLAYS)[number];

@@ -11,7 +11,7 @@ import { isFault, type Owner, type Pod, type Pods } from '../../facts/thing.ts';
 import { all, textAt } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { podsOfEntry, workloadNamed } from '../../subject/workloads.ts';
-import { type Group, type Note, thingsOfGroup } from '../cluster-scene.ts';
+import { type Group, type Note, thingsOfGroup, thingsOfTier } from '../cluster-scene.ts';
 import { byOwnerWords } from './words.ts';
 
 const mostNames = 3;
@@ -27,7 +27,12 @@ export function notesOf(subject: Subject, groups: readonly Group[], leftOut: rea
   const names = leftOut.slice(0, mostNames).map(shortName);
   // Elsewhere, a Service without wires is one that picks no pod.
   const lacksWires =
-    subject.focus?.isSecret && tiers.some(({ owners, services }) => services.length > 0 && owners.length > 0);
+    subject.focus?.isSecret &&
+    tiers.some(
+      (tier) =>
+        tier.services.length > 0 &&
+        thingsOfTier(tier).some(({ health, shape }) => shape === 'pod' && health === 'good'),
+    );
   const facts = [
     ...(groups.length === 0 ? [words.noApplication] : []),
     ...(leftOut.length > 0 ? [words.leftOut(names, leftOut.length - names.length)] : []),
