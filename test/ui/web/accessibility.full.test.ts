@@ -38,7 +38,7 @@ for (const [device, options] of devices)
         if (device === 'a phone') expect.soft(await page.evaluate(smallTargets), String(text)).toEqual([]);
       };
       await page.locator('.flight').first().waitFor({ state: 'attached' });
-      await check(/\d+ ok/);
+      await check(/\d+ ✓/);
       await taps('Course');
       await check('Electives');
       await page.locator('.list summary').first().tap();
@@ -82,7 +82,7 @@ for (const [device, options] of devices)
       await check('Export progress');
       await page.getByRole('button', { name: 'Close', exact: true }).tap();
       const dialogs = {
-        Map: 'API server',
+        Map: 'control plane',
         'X-ray': 'X-ray: ',
         Timeline: 'The cluster now',
         Trace: 'who tells whom',

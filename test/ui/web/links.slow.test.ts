@@ -79,7 +79,7 @@ const OPENS: Readonly<Record<string, Check>> = {
   '#view=placement': shows('short tasks at the prompt'),
   '#incident=4711&level=2&area=network': withNodes('Incident 4711, level 2'),
   '#moment=k8sd…': runs('Sandbox', 'kubectl get deployment web', /web +2\/2/),
-  '#present=ID,ID&minutes=10&link=URL': shows(/0 of 0 Ready[\s\S]*broken on purpose[\s\S]*Next beat/),
+  '#present=ID,ID&minutes=10&link=URL': shows(/0\/0[\s\S]*broken on purpose[\s\S]*Next beat/),
   '#view=notes': shows('No talk has begun in this browser'),
   'en/learn/etcd.html#step=3': withNodes('step 3 of'),
   '#present=etcd&step=3': shows(/We cut the power of the leader[\s\S]*term \d[\s\S]*Next beat/),

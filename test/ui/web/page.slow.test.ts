@@ -104,7 +104,7 @@ inBrowser('a lesson is solved with taps alone, and cause and effect share the sc
     expect([part, y >= 0 && height > 20 && y + height <= 844]).toEqual([part, true]);
   }
   await learner.chooses('Mapa');
-  await learner.sees(/API server[\s\S]*scheduler[\s\S]*node-1/);
+  await learner.sees(/node-1[\s\S]*node-3[\s\S]*control plane/);
 });
 
 inBrowser(
@@ -180,12 +180,14 @@ inBrowser(
 
 inBrowser('the sandbox breaks a machine from its menu, goes back in time, and saves a moment', async () => {
   const learner = await visit(`${await serveWeb()}#view=sandbox`, phone);
-  const machine = (name: string) => learner.page.locator(`.drawing [data-key="node/default/${name}"]`);
-  await machine('node-3').waitFor();
+  // A node has two shapes: its frame and its title.
+  const seesOn = (node: string, hasText: string) =>
+    learner.page.locator(`.sc-scene [data-key$="node/default/${node}"] text`, { hasText }).waitFor();
+  await seesOn('node-3', 'node-3');
   await learner.taps('Break something');
   await learner.taps('a machine loses power');
   await learner.page.locator('dialog').getByRole('button', { name: 'node-2' }).tap();
-  await machine('node-2').getByText('no power').waitFor();
+  await seesOn('node-2', 'no power');
   await learner.chooses('Save, share');
   await learner.taps('Save this moment');
   await learner.page.getByRole('textbox', { name: 'Name' }).fill('mine');

@@ -31,8 +31,8 @@ export function homeOf(
 ): Home {
   const words = pageWords[language];
   const { switches, touched } = website;
-  // The visitor calls the Service by its address.
-  const picture = { ...website.picture, dns: undefined };
+  // The visitor calls the Service by its address. No request travels until the website runs.
+  const picture = { ...website.picture, dns: undefined, trips: cluster ? website.picture.trips : [] };
   const draw = (width: number) => ({
     ...withFlips(
       drawByNode(picture, { width, isLarge: true, traffic: cluster?.traffic(), controls: switches }),
