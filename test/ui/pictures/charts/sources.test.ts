@@ -78,7 +78,6 @@ const subjectOf = (world: World, ...entries: string[]) =>
   ({ world, entries, language: 'en', focus: undefined }) as const;
 const places = (controls: readonly PictureControl[] = []) => controls.map(({ at }) => general(at));
 const web = ['deployment/default/web', 'pod/default/web-*'];
-const _nodes = ['node-1', 'node-2', 'node-3'];
 
 test.each([
   ['pod', [...web, web[1]]],

@@ -46,7 +46,7 @@ function nodeBox(context: NodeContext, node: NodeBox, { isClosed, showsGroup, wi
   const name = text(node.name, context.fonts.name, { looks: 'name', most: inner });
   const controls = controlsPiece(context, node);
   const isStateBeside = row([name, state, controls], 12).width <= inner;
-  const upper = stack([isStateBeside ? nothing : state, detailsPiece(context, node, inner), pods], 4);
+  const upper = stack([pods, isStateBeside ? nothing : state, detailsPiece(context, node, inner)], 4);
   const parts = isClosed ? nothing : partsPiece(context, node, inner);
   const options = { width, title: name, corner: row([isStateBeside ? state : nothing, controls], 8) };
   const boxed = (room: number) =>

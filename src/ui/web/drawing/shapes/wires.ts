@@ -6,6 +6,7 @@ import {
   arrowhead,
   bottomOf,
   contains,
+  contains,
   curve,
   type Flight,
   leftOf,
@@ -131,12 +132,12 @@ function routeOf(from: Shape, to: Shape, shapes: readonly Shape[]): Route | unde
   const isPodEnd = from.kind === 'pod' || to.kind === 'pod';
   const isStacked = bottomEdge(from) + 8 <= to.y || bottomEdge(to) + 8 <= from.y;
   const isFanned = from.kind === 'capsule' || !isPodEnd;
-  if (isStacked && (across < 16 || (isFanned && from.y < to.y))) return verticalRoute(from, to);
+  if (isStacked && (across < 16 || (isFanned && from.y < to.y))) return verticalRoute(from, to, shapes);
   return across > 0 ? sidewaysRoute(from, to, shapes) : undefined;
 }
 
 /** Wires leave a card side by side, each on the side of its other end. */
-function verticalRoute(from: Shape, to: Shape): Route {
+function verticalRoute(from: Shape, to: Shape, shapes: readonly Shape[]): Route {
   const isDown = from.y < to.y;
   const [upper, lower] = isDown ? [from, to] : [to, from];
   const toward = (shape: Shape, [x, y]: Point, other: Shape): Point => {
@@ -145,6 +146,12 @@ function verticalRoute(from: Shape, to: Shape): Route {
   };
   const [top, bottom] = [toward(upper, bottomOf(upper), lower), toward(lower, topOf(bodyOf(lower)), upper)];
   const [start, end] = isDown ? [top, bottom] : [bottom, top];
+  // A wire enters a node straight from above, so that it does not cross the names of the nodes.
+  const node = isDown && shapes.find((shape) => shape.key.startsWith(frameKeyOf('node/')) && contains(shape, to));
+  if (node && node.y > start[1]) {
+    const door: Point = [end[0], node.y];
+    return { path: `${curve(start, door, true)}L${end.join(' ')}`, middle: door, tip: [door, end] };
+  }
   // Halfway along a flat wire, the sign would stand on another node or pod.
   const isFlat = to.kind === 'pod' && Math.abs(end[0] - start[0]) > 2 * Math.abs(end[1] - start[1]);
   return { path: curve(start, end, true), middle: isFlat ? end : halfway(start, end), tip: [[end[0], start[1]], end] };
