@@ -89,7 +89,7 @@ test('an incident continues after quitting, whatever the catalogue has become, a
     /Requests: failed until \d+:\d\d, served until \d+:\d\d\. Your changes: at .*\nService was back after \d+:\d\d\. Requests: \d+ failed\.\nIt holds/,
   );
   expect(text).toMatch(/had the type `Exact`.*\n\*\*Fix:\*\* .*pathType Exact → Prefix\. In the log at \d\d:\d\d\./);
-  expect(second.screen()).toContain('✓ pathType Exact → Prefix');
+  expect(second.screen()).toMatch(/✓ (tickets: )?pathType Exact → Prefix/);
   expect(textInSight(second.app.model(), () => [])).toMatch(
     /^npx \S+ incident --seed \d+ --catalogue [\da-f]{4} # \d+:\d\d, 4 commands, no help$/,
   );

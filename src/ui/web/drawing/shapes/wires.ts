@@ -6,7 +6,6 @@ import {
   arrowhead,
   bottomOf,
   contains,
-  contains,
   curve,
   type Flight,
   leftOf,

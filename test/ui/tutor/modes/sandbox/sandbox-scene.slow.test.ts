@@ -38,7 +38,7 @@ test.each(
       ['fault inject power node-2', 'node/default/node-2', /no power/],
       ['fault inject power cp-1', 'node/default/cp-1', /no power/],
       ['kubectl cordon node-1', 'node/default/node-1', /cordoned/],
-      ['ssh node-1 systemctl stop kubelet', 'node-1/kubelet', /removed/],
+      ['ssh node-1 systemctl stop kubelet', 'node-1/kubelet', /not running/],
       ['ssh cp-1 pkill -STOP kube-scheduler', 'cp-1/kube-scheduler', /frozen/],
       ['ssh cp-1 mv /etc/kubernetes/manifests/etcd.yaml /root/', 'cp-1/etcd', /removed/],
     ],
