@@ -20,7 +20,7 @@ async function open(opening: TutorOpening): Promise<OpenTutor> {
 async function sandboxWithWebsite(): Promise<OpenTutor> {
   const screen = await open({ world: booted('small'), isOld: true, isRunning: true });
   await screen.run('kubectl create deployment web --image=nginx --replicas=2');
-  await screen.sees('[-] web 2 [+]');
+  await screen.sees('[−] 2 [+]');
   return screen;
 }
 
@@ -29,17 +29,17 @@ test('in the sandbox, the controls run their commands, and undo takes them back'
   screen.type('kubectl get');
   screen.click('[+]');
   screen.click('[+]');
-  await screen.sees('[-] web 4 [+]');
+  await screen.sees('[−] 4 [+]');
   await screen.settled();
   expect(screen.screen()).toContain('$ kubectl scale deployment web --replicas=4');
   expect(screen.tutor.shell?.terminal.editor.line).toBe('kubectl get');
 
   screen.press('ctrl+u');
-  screen.click('[● node-1]');
-  await screen.sees('[✗ node-1]');
+  screen.click('[stop]');
+  await screen.sees(/╭ node-1 ╌+ \[start\]/);
   expect(screen.screen()).toContain('$ fault inject power node-1');
   await screen.run('undo');
-  await screen.sees('[● node-1]');
+  await screen.sees(/╭ node-1 ─+ \[stop\]/);
 
   const scheduler = offeredControls(screen.tutor.model()).filter(({ at }) => at === 'cp-1/kube-scheduler');
   touch(screen.tutor, scheduler.flatMap(buttonsOf)[0]!.key, screen.tutor);
@@ -48,7 +48,7 @@ test('in the sandbox, the controls run their commands, and undo takes them back'
   expect(screen.screen()).not.toContain('Here you are root');
   await screen.run('ssh node-2');
   await screen.sees('Here you are root');
-  screen.click('[-]');
+  screen.click('[−]');
   await screen.sees('The controls run their commands on the laptop.');
   await screen.run('exit');
   await screen.run('mouse');
@@ -59,20 +59,20 @@ test('a control interrupts the command of another one that waits for the cluster
   const screen = await sandboxWithWebsite();
   await screen.run('ssh cp-1 pkill -STOP kube-apiserver');
   screen.click('[+]');
-  screen.click('[● node-1]');
-  await screen.sees('[✗ node-1]');
+  screen.click('[stop]');
+  await screen.sees(/╭ node-1 ╌+ \[start\]/);
   expect(screen.screen()).toMatch(/--replicas=3\s+\$ fault inject power node-1/);
 });
 
 test('a control starts the replay once, stays during it, and then gets a motion', async () => {
   const screen = await open({ lessonId: 'controllers' });
   screen.click('[+]');
-  await screen.sees(/← 1\/\d →.*\n.*\[-\] web 4 \[\+\].*\n.*━━▸ watch/);
+  await screen.sees(/← 1\/\d →.*\s+.*\[-\] web 4 \[\+\].*\n.*━━▸ watch/);
   screen.click('[+]');
   await screen.settled();
   screen.close();
   screen.tutor.cluster.pass(0, 60_000);
-  expect(screen.screen()).toMatch(/━━▸ .*\n.*\[-\] web 5 \[\+\]/);
+  expect(screen.screen()).toMatch(/━━▸ .*\s+.*\[-\] web 5 \[\+\]/);
   expect(screen.tutor.state.isSlowly).toBe(false);
 
   await screen.run('kubectl scale deployment web --replicas=3');

@@ -63,5 +63,5 @@ test('`goal` says what each open goal has found, also where the screen has room 
   const open = app.tutor.state.lesson.goals.filter(({ state }) => state === 'open');
   expect(open.length).toBeGreaterThan(1);
   const [, listed = ''] = app.screen().split('Goals:');
-  expect(listed.split('○')[0]?.match(/Now:/g)).toHaveLength(open.length);
+  expect(listed.split('──')[0]?.match(/Now:/g)).toHaveLength(open.length);
 }, 60_000);
