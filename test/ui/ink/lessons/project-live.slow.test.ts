@@ -67,7 +67,7 @@ test('the program runs in the own cluster, and never beside another copy', { tim
   // The trial's copy takes the place of the other. Its picture has the Website and the requests.
   await app.run('next');
   await startsAgain(() => app.run('try'));
-  await app.sees(/Live: the cluster of trial 1.*\n Website[\s\S]*201 POST \S+configmaps \(mine\)/);
+  await app.sees(/Live: the cluster of trial 1[\s\S]*Website pebble[\s\S]*201 POST \S+configmaps \(mine\)/);
   await startsAgain(() => app.type('\x03'));
 
   await stops(() => save('syntax error'));
