@@ -48,7 +48,9 @@ inBrowser('a pod that is gone keeps its wire, on which a request is lost', VARIA
   await page.getByRole('button', { name: 'Delete a pod' }).click();
   await page.locator('.pod.gone').first().waitFor();
   await page.locator('.broken > .lost').first().waitFor({ state: 'attached' });
-  expect(await page.locator('.wire.request.good').count()).toBe(2);
+  // One wire leads from the visitor to the Service, and one to each of the two pods that are left.
+  expect(await page.locator('.wire.request.good').count()).toBe(3);
+  expect(await page.locator('.wire.request.broken').count()).toBe(1);
 });
 
 inBrowser(
