@@ -19,7 +19,8 @@ async function open(opening: TutorOpening): Promise<OpenTutor> {
 
 async function sandboxWithWebsite(): Promise<OpenTutor> {
   const screen = await open({ world: booted('small'), isOld: true, isRunning: true });
-  await screen.run('kubectl create deployment web --image=nginx --replicas=2');
+  // The first `scale` loads its code. A second press would interrupt it if that took long.
+  await screen.run('kubectl create deployment web --image=nginx; kubectl scale deployment web --replicas=2');
   await screen.sees('[−] 2 [+]');
   return screen;
 }
