@@ -45,7 +45,7 @@ test('while the cause is secret, a Service that picks several workloads has thei
       '{ apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: { name: shut }, spec: { podSelector: {} } }',
     ),
   );
-  expect(await line(lessonOf(['service/menu']), true)).toMatch(/^\(menu\)<\w{5} \w{5}>$/);
+  expect(await line(lessonOf(['service/menu']), true)).toMatch(/^\(menu\)<\w{5} \w{5}>; Links are not drawn/);
   expect(await line(lessonOf(['service/menu']))).toBe('(menu)[blue 1/1][green 1/1]');
   expect(await line(lessonOf(['deploy/blue', 'deploy/green', 'netpol/shut']))).toBe(
     '#shut[blue 1/1] → #shut[green 1/1]',
