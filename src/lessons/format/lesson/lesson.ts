@@ -11,6 +11,7 @@ import type { Forbidden, Goal, Hint, HintCondition, Premise, WeakFix } from '../
 import type { Mark } from '../task/mark.ts';
 import type { Rulings } from '../task/rulings.ts';
 import type { Fix, Task } from '../task/task.ts';
+import type { ListedControl } from './controls.ts';
 import type { CloseUpPart } from './pictures.ts';
 import type { Project, Stage } from './project.ts';
 
@@ -47,6 +48,8 @@ export interface Lesson extends Task {
   readonly mode: Guidance;
   /** The entries of the scene, such as `service/web` or `etcd`; if empty, they follow from the goals. */
   readonly picture: readonly string[];
+  /** If the lesson or a step has such a list, the scene offers exactly those controls. */
+  readonly controls?: readonly ListedControl[] | undefined;
   /** The causes that the scene shows once they are no secret. `tasks.ts` gives each to its task. */
   readonly marks?: readonly Mark[] | undefined;
   /** A pod whose log has a line for each request that it sends, or `laptop` in an incident; the screen shows them as a strip. */
@@ -153,6 +156,8 @@ export interface Step {
   readonly symptomOnly?: boolean | undefined;
   /** Replaces the lesson's picture from this step on. */
   readonly picture?: readonly string[] | undefined;
+  /** Replaces the lesson's controls from this step on. */
+  readonly controls?: readonly ListedControl[] | undefined;
   /** The close-up leaves out these parts before this step. */
   readonly introduces?: readonly CloseUpPart[] | undefined;
   /** After each command, its close-up or statechart replays what the command has set off. */

@@ -1,4 +1,5 @@
 /** The short version of a lesson: the steps that its `short` lists, as a lesson of its own with the id `ID-short`. */
+import { controlsOfStep } from './controls.ts';
 import type { Step, WrittenLesson } from './lesson.ts';
 import { hasGoals } from './tasks.ts';
 
@@ -29,7 +30,8 @@ export function shortVersionOf(lesson: WrittenLesson): WrittenLesson | undefined
     id: `${lesson.id}${suffix}`,
     minutes: short.minutes,
     short: undefined,
-    steps,
+    // A dropped step may have begun or ended the controls.
+    steps: steps.map((step) => ({ ...step, controls: controlsOfStep(lesson, lesson.steps.indexOf(step)) })),
     goals: Object.fromEntries(Object.entries(lesson.goals).filter(([id]) => isKept(id))),
     hints: lesson.hints.filter(({ goals }) => goals?.every(isKept) ?? hasLastTask),
     weak: lesson.weak.filter(({ keepsOpen }) => (keepsOpen === undefined ? hasLastTask : isKept(keepsOpen))),

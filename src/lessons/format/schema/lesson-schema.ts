@@ -17,6 +17,7 @@ import { GUIDANCES, TRACKS } from '../lesson/lesson.ts';
 import { CLOSE_UP_PARTS } from '../lesson/pictures.ts';
 import { marksField } from '../task/mark.ts';
 import { explained } from './clear-complaints.ts';
+import { controlsField } from './control-shapes.ts';
 import { clock } from './fault-shapes.ts';
 import { breaksField, fixShape, settleField, solutionsField } from './fields.ts';
 import { awaited, conditions, forbidden, goal, hint, premise, weakFix } from './predicate-shapes.ts';
@@ -112,6 +113,7 @@ export const lessonShape = fields('A lesson', {
     'What the picture shows; by default, the objects of the goals',
     text('An object or a component: service/web, etcd'),
   ),
+  controls: controlsField('The controls that the picture offers; each runs a command in the shell'),
   marks: marksField('The causes, which the scene shows at their places once they are no secret'),
   requests: optional(
     text(
@@ -162,6 +164,7 @@ export const lessonShape = fields('A lesson', {
       picture: optional(
         list('What the picture shows from this step on', text('An object or a component: service/web, etcd'), 1),
       ),
+      controls: controlsField('The controls from this step on; [] ends them'),
       introduces: optional(
         list(
           'The parts of a close-up that its text explains; the steps before it do not draw them',

@@ -1,6 +1,13 @@
-/** What the rule below a scene says about it: the controls of a close-up or a statechart for the mouse, or else the thing that moves in a replay's step. */
+/** What the rule below a scene says about it: the controls that are not in the picture, or else the thing that moves in a replay's step. */
 
-import { buttonOf, type ControlButton, type PictureControl, stepOf } from '../../pictures/controls/control.ts';
+import {
+  buttonOf,
+  type ControlButton,
+  controlsLeftOut,
+  nameAway,
+  type PictureControl,
+  stepOf,
+} from '../../pictures/controls/control.ts';
 import { controlWords } from '../../pictures/controls/words.ts';
 import { isMechanism } from '../../pictures/scene/scene.ts';
 import { offeredControls } from '../../tutor/app/views/offered-controls.ts';
@@ -11,13 +18,13 @@ import type { TerminalModel } from '../terminal-model.ts';
 
 /** @returns undefined if there is nothing to say, or if nothing fits into `width` cells */
 export function sceneLabel(model: TerminalModel, width: number): Row | undefined {
-  return controlsRow(model, width) ?? replayedMove(model, width);
+  return mechanismControls(model, width) ?? replayedMove(model, width);
 }
 
 /** @returns the thing that moves, if the controls have taken its place on a rule that has `labelWidth` cells for them */
 export function moveBelowRule(model: TerminalModel, labelWidth: number): Row | undefined {
   const move = replayedMove(model, model.state.width - 2);
-  return move && controlsRow(model, labelWidth) && move;
+  return move && mechanismControls(model, labelWidth) && move;
 }
 
 function replayedMove({ cluster, state, theme }: TerminalModel, width: number): Row | undefined {
@@ -27,14 +34,32 @@ function replayedMove({ cluster, state, theme }: TerminalModel, width: number): 
   return row && cells(row.text) <= width ? row : undefined;
 }
 
-/** The controls come in their order, as far as they fit. Of the pods, only the first can be deleted. A cluster's scene has its controls on its things. */
-function controlsRow(model: TerminalModel, width: number): Row | undefined {
-  const { cluster, state } = model;
-  const isOffered = state.hasMouse && isMechanism(cluster.scene(state.language, state.overlays.includes('map')));
-  const controls = isOffered ? offeredControls(model) : [];
-  const firstDeletion = controls.find(({ kind }) => kind === 'delete');
+/** A cluster's scene has its controls on its things. */
+function mechanismControls(model: TerminalModel, width: number): Row | undefined {
+  return hasMechanism(model) && model.state.hasMouse
+    ? controlsRow(controlsLeftOut(offeredControls(model), []), model, width)
+    : undefined;
+}
+
+function hasMechanism({ cluster, state }: TerminalModel): boolean {
+  return isMechanism(cluster.scene(state.language, state.overlays.includes('map')));
+}
+
+/** @returns the controls of a lesson's list for which its scene has no room */
+export function listedLeftOut(model: TerminalModel, drawn: () => readonly Row[]): PictureControl[] {
+  const controls =
+    model.policy.listsControls && model.state.hasMouse && !hasMechanism(model) ? offeredControls(model) : [];
+  const rows = controls.length > 0 ? drawn() : [];
+  const keys = rows.flatMap(({ spots = [] }) =>
+    spots.flatMap(({ click }) => (click.kind === 'touch' ? click.key : [])),
+  );
+  return rows.length > 0 ? controlsLeftOut(controls, keys) : [];
+}
+
+/** The controls come in their order, as far as they fit. */
+export function controlsRow(controls: readonly PictureControl[], model: TerminalModel, width: number): Row | undefined {
   let row: Row | undefined;
-  for (const control of controls.filter((each) => each.kind !== 'delete' || each === firstDeletion)) {
+  for (const control of controls) {
     const next = row ? joined(row, ' ', controlRow(control, model)) : controlRow(control, model);
     if (cells(next.text) > width) break;
     row = next;
@@ -61,6 +86,6 @@ function controlRow(control: PictureControl, { state, theme }: TerminalModel): R
     case 'delete':
       return pressed(`${controlWords[state.language].delete} ${name}`, buttonOf(control));
     case 'send':
-      return pressed(name, buttonOf(control));
+      return pressed(neutraliseLine(nameAway(control)), buttonOf(control));
   }
 }

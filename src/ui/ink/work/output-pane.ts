@@ -6,12 +6,13 @@ import { evidenceOf } from '../../tutor/modes/lesson/evidence.ts';
 import { createScrollback, type Note, type Scrollback } from '../../tutor/prompt/shell/scrollback.ts';
 import { cells } from '../../words/line.ts';
 import { menuRows } from '../parts/completion-menu.ts';
-import { moveBelowRule, sceneLabel } from '../parts/scene-label.ts';
+import { controlsRow, listedLeftOut, moveBelowRule, sceneLabel } from '../parts/scene-label.ts';
 import { button, joined, type Row, rowsFrom, toHeight } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { type Layout, sideBySide } from './layout.ts';
 import { type Output, outputOf } from './output.ts';
 import { freeWidth, labelMargin, ruleRow } from './rule.ts';
+import { sceneRows } from './scene.ts';
 import { wordButton } from './words.ts';
 
 /** The menu of completions takes half of the output, and up to this many rows of a small one. */
@@ -28,6 +29,9 @@ type Lines = readonly (Note | string)[];
 export interface BandEdge {
   readonly isDivided?: boolean;
   readonly hasWholeScene?: boolean;
+  /** The room of the scene above the rule. */
+  readonly sceneWidth?: number;
+  readonly sceneHeight?: number;
   /** What is not in sight: a part that has given rows to the output, or a scene that the step leaves no room for. */
   readonly hidden?: Layout['cut'] | 'map';
 }
@@ -40,9 +44,15 @@ interface OutputNeeds {
   readonly earlier: number;
 }
 
-export function edgeOf({ cut, scene }: Layout): BandEdge {
+export function edgeOf({ cut, scene, width }: Layout): BandEdge {
   const isSmall = scene.rows > 0 && scene.room < leastSceneRoom;
-  return { isDivided: scene.left > 0, hasWholeScene: scene.rows > 1, hidden: cut ?? (isSmall ? 'map' : undefined) };
+  return {
+    isDivided: scene.left > 0,
+    hasWholeScene: scene.rows > 1,
+    sceneWidth: width - scene.left,
+    sceneHeight: scene.room,
+    hidden: cut ?? (isSmall ? 'map' : undefined),
+  };
 }
 
 /** While a question is open, the output of the step's earlier commands belongs to the latest. */
@@ -67,7 +77,7 @@ export function outputNeedsOf(model: TerminalModel, latest: Lines): OutputNeeds 
 
 /** @param height  with the rule. @returns exactly `height` rows */
 export function outputPaneRows(model: TerminalModel, height: number, edge: BandEdge = {}): Row[] {
-  const { hasWholeScene, hidden, isDivided } = edge;
+  const { hasWholeScene, hidden, isDivided, sceneHeight = 0, sceneWidth = 0 } = edge;
   const { state, terminal, theme } = model;
   const width = state.width - 2;
   const room = Math.max(0, height - 1);
@@ -76,9 +86,12 @@ export function outputPaneRows(model: TerminalModel, height: number, edge: BandE
   const output = outputIn(model, room - menu.length);
   const right = labelOf(output, model);
   const free = freeWidth(width, right);
-  const left = hidden && wayBackTo(hidden, model, free);
+  const leftOut = listedLeftOut(model, () => sceneRows(model, { width: sceneWidth, height: sceneHeight }));
+  const forControls = cells(controlsRow(leftOut, model, free)?.text ?? '');
+  const left = hidden && wayBackTo(hidden, model, free - (forControls && forControls + labelMargin));
   const from = Math.max(isDivided ? sideBySide.divider + 1 : 0, left ? cells(left.text) + labelMargin : 0);
-  const ofScene = hasWholeScene ? sceneLabel(model, free - from) : undefined;
+  const ofScene =
+    controlsRow(leftOut, model, free - from) ?? (hasWholeScene ? sceneLabel(model, free - from) : undefined);
   const middle = ofScene && { from, label: ofScene };
   const taken = ofScene ? from + cells(ofScene.text) + labelMargin : from;
   const earlier = output.firstLine > 0 ? pagerButton(model.text.shell.earlier, model) : undefined;

@@ -101,7 +101,10 @@ function drawingOf(scene: Scene, room: PaneSize, model: TerminalModel): readonly
     ? { width: Math.min(room.width, largestMechanism.width), height: Math.min(room.height, largestMechanism.height) }
     : room;
   const drawings = lastDrawings([scene, controls, traffic, theme], () => new Map());
-  const rows = drawings.get(`${width} ${height}`) ?? drawScene(scene, { width, height, theme, controls, traffic });
+  const controlsGiveWay = model.policy.listsControls;
+  const rows =
+    drawings.get(`${width} ${height}`) ??
+    drawScene(scene, { width, height, theme, controls, controlsGiveWay, traffic });
   drawings.set(`${width} ${height}`, rows);
   return rows;
 }

@@ -32,6 +32,8 @@ export interface Replicas extends Placed {
 /** `send` is any other command, such as a write or a request. */
 export interface Press extends Placed, Touch {
   readonly kind: 'delete' | 'send';
+  /** The short name of the pod on which a lesson's button sits. */
+  readonly pod?: string;
 }
 
 export type PictureControl = Press | Replicas | Switch;
@@ -60,6 +62,23 @@ export function stillUsable(controls: readonly PictureControl[], present: readon
 export function buttonsOf(control: PictureControl): ControlButton[] {
   if (control.kind !== 'replicas') return [buttonOf(control)];
   return [stepOf(control, 'fewer') ?? [], stepOf(control, 'more') ?? []].flat();
+}
+
+/**
+ * The controls for a row below a picture. Of those that every pod has, only the first pod's are there.
+ * @param drawnKeys  of the buttons in the picture
+ */
+export function controlsLeftOut(controls: readonly PictureControl[], drawnKeys: readonly string[]): PictureControl[] {
+  const sortOf = (control: PictureControl) =>
+    control.kind === 'delete' ? control.kind : control.kind === 'send' && control.pod ? control.name : control;
+  const isDrawn = (control: PictureControl) => buttonsOf(control).some(({ key }) => drawnKeys.includes(key));
+  const seen = new Set(controls.filter(isDrawn).map(sortOf));
+  return controls.filter((control) => !seen.has(sortOf(control)) && seen.add(sortOf(control)));
+}
+
+/** Away from its pod, a button names it: `Hang x4k2p`. */
+export function nameAway({ name, pod }: Press): string {
+  return pod ? `${name} ${pod}` : name;
 }
 
 interface Seat {

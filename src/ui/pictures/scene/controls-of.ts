@@ -1,28 +1,41 @@
-/** The controls of a scene. A mechanism names its own, and in a cluster's scene each sits on its thing. */
+/** The controls of a scene. A mechanism names its own, and in a cluster's scene each sits on its thing. A lesson may list them. */
 
 import { programOf } from '../../../lessons/run/moments/target.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
 import type { PictureControl } from '../controls/control.ts';
+import { buttonsOn, isListed } from '../controls/listed.ts';
 import { deletionOf, replicasOf } from '../controls/objects.ts';
 import { switchOf } from '../controls/switches.ts';
 import type { Thing } from '../facts/thing.ts';
 import type { Subject } from '../subject/subject.ts';
 import { workloadsNamed } from '../subject/workloads.ts';
+import type { ClusterScene } from './cluster-scene.ts';
 import { drawnThingsOf } from './drawn-things.ts';
 import { mechanismOf } from './mechanism-of.ts';
 import { isOfCluster, type Scene } from './scene.ts';
 
 /** @param scene  the scene of the subject's world */
 export function controlsOf(subject: Subject, scene: Scene): readonly PictureControl[] {
+  const listed = subject.focus?.controls;
+  if (!listed) return ownControlsOf(subject, scene);
+  if (listed.length === 0) return [];
+  const buttons = isOfCluster(scene) ? thingsOnce(scene).flatMap((thing) => buttonsOn(thing, listed, subject)) : [];
+  return [...buttons, ...ownControlsOf(subject, scene).filter((control) => isListed(control, listed, subject.world))];
+}
+
+function ownControlsOf(subject: Subject, scene: Scene): readonly PictureControl[] {
   if (scene.kind === 'empty') return [];
   if (!isOfCluster(scene))
     return (
       mechanismOf(subject.entries)?.controlsOf(subject, scene.kind === 'chart' ? scene.chart : scene.closeUp) ?? []
     );
-  // The control plane's machine is drawn twice while it runs the user's pods.
-  const things = new Map(drawnThingsOf(scene).map((thing) => [thing.key, thing]));
-  return [...things.values()].flatMap((thing) => controlsOfThing(thing, subject));
+  return thingsOnce(scene).flatMap((thing) => controlsOfThing(thing, subject));
+}
+
+/** The control plane's machine is drawn twice while it runs the user's pods. */
+function thingsOnce(scene: ClusterScene): Thing[] {
+  return [...new Map(drawnThingsOf(scene).map((thing) => [thing.key, thing])).values()];
 }
 
 function controlsOfThing({ key, name, shape }: Thing, { language, world }: Subject): PictureControl[] {

@@ -1,4 +1,5 @@
 /** The facts about a lesson that its pictures depend on. */
+import type { ListedControl } from '../../../lessons/format/lesson/controls.ts';
 import type { Lesson } from '../../../lessons/format/lesson/lesson.ts';
 import type { CloseUpPart } from '../../../lessons/format/lesson/pictures.ts';
 import type { Moment } from '../../../lessons/run/moments/moment.ts';
@@ -15,6 +16,8 @@ export interface Focus {
   readonly earlierEntries?: readonly string[];
   /** The parts of the close-up that the text has not introduced yet. */
   readonly laterParts?: readonly CloseUpPart[];
+  /** The controls that the lesson lists for this step. Without a list, every thing has its own. */
+  readonly controls?: readonly ListedControl[] | undefined;
   /** The learner has not named a suspect yet: show the symptom, and nothing that explains it. */
   readonly isSecret: boolean;
   /** The commands before this time have set up the lesson. */

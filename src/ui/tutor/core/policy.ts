@@ -25,6 +25,8 @@ export interface Policy {
   readonly hasScene: boolean;
   /** The scene can be touched, which runs commands. Elsewhere the learner must type them. */
   readonly hasControls: boolean;
+  /** The lesson has chosen its controls. So they give way to the picture, and stand below it where it has no room for them. */
+  readonly listsControls: boolean;
   /** The scene is empty until the task is solved. */
   readonly withholdsScene: boolean;
   /** If the lesson names no picture, one is guessed from its goals. Otherwise the scene shows what the learner has made. */
@@ -89,6 +91,7 @@ const lesson: Policy = {
   canNavigate: true,
   hasScene: true,
   hasControls: false,
+  listsControls: false,
   withholdsScene: false,
   guessesPicture: true,
   isPictureFirst: false,
@@ -172,6 +175,9 @@ export const AT_LINKED_STEP = {
   ratesSkills: false,
   isVisit: true,
 } satisfies Partial<Policy>;
+
+/** For a lesson that has the field `controls`. */
+export const WITH_LISTED_CONTROLS = { hasControls: true, listsControls: true } satisfies Partial<Policy>;
 
 /** A talk breaks things on purpose, and returns to its script by itself. */
 export const DURING_TALK = {

@@ -3,6 +3,7 @@
 import type { ByOwnerScene, Group } from '../../../pictures/scene/cluster-scene.ts';
 import { type Level, levelsOf } from '../../../pictures/scene/levels.ts';
 import { type Block, beside, lines, stacked } from '../parts/block.ts';
+import { everFewer } from '../parts/controls.ts';
 import type { SceneRoom } from '../parts/room.ts';
 import { type Form, formsOf } from './form.ts';
 import { groupBlock } from './group.ts';
@@ -34,6 +35,31 @@ const tallFrom = 18;
  * @returns            undefined if no box fits
  */
 export function layoutOf(scene: ByOwnerScene, room: SceneRoom, extraHeight: number): Layout | undefined {
+  const { controls = [], controlsGiveWay } = room;
+  if (!controlsGiveWay || controls.length === 0) return richestLayout(scene, room, extraHeight);
+  const bare = richestLayout(scene, { ...room, controls: [] }, extraHeight);
+  if (!bare) return undefined;
+  for (const some of everFewer(controls)) {
+    const layout = richestLayout(scene, { ...room, controls: some }, extraHeight);
+    if (layout && showsAsMuch(layout, bare)) return layout;
+  }
+  return bare;
+}
+
+/** Details that only fill spare room do not count. */
+function showsAsMuch({ boxedCount, pen }: Layout, bare: Layout): boolean {
+  const { form, level, scene } = bare.pen;
+  const asked = level.details.filter((kind) => scene.askedDetails.includes(kind));
+  return (
+    boxedCount === bare.boxedCount &&
+    pen.level.pods === level.pods &&
+    asked.every((kind) => pen.level.details.includes(kind)) &&
+    (asked.length === 0 || level.isSpare || pen.level.mostOfKind >= level.mostOfKind) &&
+    (['hasBus', 'hasFrames', 'isBrief', 'wraps'] as const).every((choice) => pen.form[choice] === form[choice])
+  );
+}
+
+function richestLayout(scene: ByOwnerScene, room: SceneRoom, extraHeight: number): Layout | undefined {
   const outline = outlineOf(scene);
   const attempt = attempterOf(scene, outline, room);
   const levels = levelsOf(scene);

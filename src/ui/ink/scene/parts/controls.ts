@@ -16,6 +16,12 @@ export function controlsOn(thing: Thing, brush: Brush): Phrase {
   return separated(controlsAt(brush.controls, thing).map((control) => controlOf(control, brush)));
 }
 
+/** @returns the sets of controls to try in a narrow picture. Labelled buttons are the widest, and go first */
+export function everFewer(controls: readonly PictureControl[]): (readonly PictureControl[])[] {
+  const own = controls.filter(({ kind }) => kind !== 'send');
+  return own.length > 0 && own.length < controls.length ? [controls, own] : [controls];
+}
+
 function controlOf(control: PictureControl, { scene }: Brush): Phrase {
   const words = partWordsIn[scene.language];
   switch (control.kind) {

@@ -6,7 +6,7 @@ import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
 import type { ViewModel } from '../views/view-model.ts';
 
 export function canCompose({ lesson, policy }: ViewModel): boolean {
-  return policy.hasControls && !policy.isScripted && lesson !== undefined && !lesson.isSecret;
+  return policy.hasControls && !policy.listsControls && !policy.isScripted && lesson !== undefined && !lesson.isSecret;
 }
 
 /** Elsewhere the command only goes to the prompt, with its placeholders. */

@@ -3,7 +3,7 @@
 import { isTrouble, type Thing, type Shape as ThingShape } from '../../../pictures/facts/thing.ts';
 import { type ShapeKind, targetSize } from '../../frame/drawing.ts';
 import { type Context, outlineOf } from './context.ts';
-import { controlsPiece } from './controls.ts';
+import { buttonsPiece, controlsPiece } from './controls.ts';
 import { detailsPiece, statePiece } from './details.ts';
 import {
   type Alignment,
@@ -56,7 +56,7 @@ export function cardPiece(context: Context, thing: Thing, options: CardOptions =
   const kind = kinds[thing.shape] ?? 'card';
   const state = tight && !isTrouble(thing) && !thing.isMissing ? nothing : statePiece(thing, most);
   const head = stack([titlePiece(context, thing, most), state], 0);
-  const body = stack([head, detailsPiece(context, thing, most), content], 4);
+  const body = stack([head, detailsPiece(context, thing, most), content, buttonsPiece(context, thing, most)], 4);
   const margin = (tight ? 8 : 14) + (kind === 'capsule' || kind === 'document' ? 4 : 0);
   const down = tight ? 5 : 9;
   // The lid of a disk takes a row.
@@ -95,7 +95,9 @@ export function boxPiece(context: Context, thing: Thing, content: Piece, options
   const title =
     options.title ?? stack([titlePiece(context, thing, most, 0), detailsPiece(context, thing, most, 0)], 2, 0);
   const outline = outlineOf(context, thing, 'box', looks);
-  const bar = enclosed(apart(title, corner, room), { ...outline, kind: 'text', looks: `${outline.looks} heading` });
+  const heading = apart(title, corner, room);
+  const buttons = buttonsPiece(context, thing, heading.width);
+  const bar = enclosed(stack([heading, buttons], 8), { ...outline, kind: 'text', looks: `${outline.looks} heading` });
   const gap = context.isTight ? 6 : 12;
   const edge = context.isTight ? 5 : 10;
   const middle = within(content, { width: bar.width, height: height - bar.height - gap - margin - edge });

@@ -4,20 +4,58 @@ import {
   buttonOf,
   type ControlButton,
   controlsAt,
+  controlsLeftOut,
+  nameAway,
   type PictureControl,
+  type Press,
   stepOf,
 } from '../../../pictures/controls/control.ts';
 import type { Thing } from '../../../pictures/facts/thing.ts';
 import { type ShapeButton, type Size, widthOf } from '../../frame/drawing.ts';
 import type { Context } from './context.ts';
-import { type Piece, row, space, text, within } from './piece.ts';
+import { flow, loose, type Piece, row, space, text, within } from './piece.ts';
 
 const stepSize = { width: 30, height: 30 };
 /** Keeps − and + a finger's width apart. */
 const countWidth = 22;
+const buttonGaps = [8, 8] as const;
 
+/** The thing's own controls, which are small enough for its corner. */
 export function controlsPiece({ controls }: Context, thing: Thing): Piece {
-  return row(controlsAt(controls, thing).map(controlPiece), 12);
+  return row(
+    controlsAt(controls, thing)
+      .filter(({ kind }) => kind !== 'send')
+      .map(controlPiece),
+    12,
+  );
+}
+
+/** A lesson's labelled buttons, in rows of at most `most` in width. */
+export function buttonsPiece({ controls }: Context, thing: Thing, most: number): Piece {
+  return flow(
+    controlsAt(controls, thing)
+      .filter(({ kind }) => kind === 'send')
+      .map(controlPiece),
+    most,
+    buttonGaps,
+  );
+}
+
+/** The labelled buttons that have no place in the picture, such as those of pods that are only counted. */
+export function buttonsLeftOut({ controls }: Context, { shapes }: Piece, most: number): Piece {
+  const drawn = shapes.flatMap(({ buttons = [] }) =>
+    buttons.flatMap(({ action }) => (action?.kind === 'touch' ? action.key : [])),
+  );
+  const left = controlsLeftOut(controls, drawn).flatMap((each) =>
+    each.kind === 'send' ? labelled(each, nameAway(each)) : [],
+  );
+  return loose('buttons', flow(left, most, buttonGaps));
+}
+
+function labelled(control: Press, name: string): Piece {
+  // Voice control finds a button by the words that it shows.
+  const touch = { ...buttonOf(control), label: `${name}: ${control.label}` };
+  return button({ kind: 'send', text: name }, { width: widthOf(name, 'title') + 20, height: 28 }, touch);
 }
 
 function controlPiece(control: PictureControl): Piece {
@@ -26,15 +64,8 @@ function controlPiece(control: PictureControl): Piece {
       return button({ kind: 'switch', text: '', isOn: control.isOn }, { width: 30, height: 18 }, buttonOf(control));
     case 'delete':
       return button({ kind: 'delete', text: '×' }, { width: 18, height: 18 }, buttonOf(control));
-    case 'send': {
-      // Voice control finds a button by the words that it shows.
-      const touch = { ...buttonOf(control), label: `${control.name}: ${control.label}` };
-      return button(
-        { kind: 'send', text: control.name },
-        { width: widthOf(control.name, 'title') + 20, height: 28 },
-        touch,
-      );
-    }
+    case 'send':
+      return labelled(control, control.name);
     case 'replicas':
       return row(
         [

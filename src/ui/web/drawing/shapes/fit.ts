@@ -5,6 +5,7 @@ import { type Level, levelsOf } from '../../../pictures/scene/levels.ts';
 import type { Drawing, Size } from '../../frame/drawing.ts';
 import type { DrawingRoom } from '../room.ts';
 import type { Context } from './context.ts';
+import { buttonsLeftOut } from './controls.ts';
 import { notePiece, withNotesBeside } from './notes.ts';
 import { flow, loose, type Piece, paragraph, stack, within } from './piece.ts';
 
@@ -92,6 +93,15 @@ function choicesOf(scene: ClusterScene, { height = usualRoom.height, width }: Dr
   ];
 }
 
+function withButtons(context: Context, size: Size, layout: Layout): Piece {
+  const picture = layout(context, size);
+  const buttons = buttonsLeftOut(context, picture, size.width);
+  if (buttons.height === 0) return picture;
+  const height = size.height - buttons.height - gap;
+  const lower = picture.height <= height ? picture : layout(context, { ...size, height });
+  return stack([lower, buttonsLeftOut(context, lower, size.width)], gap);
+}
+
 /** The caption stands above the picture. Notes without a place next to their things stand below it. */
 function withNotes(scene: ClusterScene, context: Context, size: Size, layout: Layout, notes: readonly Note[]): Piece {
   const caption = loose(
@@ -99,7 +109,8 @@ function withNotes(scene: ClusterScene, context: Context, size: Size, layout: La
     paragraph(scene.attention.caption, 'mono', { most: size.width, tone: 'working', looks: 'strong' }, 0.5),
   );
   const above = caption.height > 0 ? caption.height + gap : 0;
-  const pictureIn = (height: number) => stack([caption, layout(context, { ...size, height: height - above })], gap);
+  const pictureIn = (height: number) =>
+    stack([caption, withButtons(context, { ...size, height: height - above }, layout)], gap);
   const filled = (piece: Piece) => within(piece, { ...size, height: Number.isFinite(size.height) ? size.height : 0 });
   const picture = pictureIn(size.height);
   if (notes.length === 0 || picture.width > size.width || picture.height > size.height) return filled(picture);

@@ -5,7 +5,7 @@ import { podSigns } from '../../../pictures/scene/signs.ts';
 import { glyphs } from '../../../words/health.ts';
 import { widthOf } from '../../frame/drawing.ts';
 import { type Context, hueOf, outlineOf } from './context.ts';
-import { controlsPiece } from './controls.ts';
+import { buttonsPiece, controlsPiece } from './controls.ts';
 import { detailsPiece } from './details.ts';
 import {
   enclosed,
@@ -55,6 +55,7 @@ function podPiece(context: Context, pod: Pod, { isListed = false, showsGroup = f
           text(names, 'code', { looks: 'strong name' }),
           detailsPiece(context, withoutRepetition(context, pod, showsGroup), most, alignment),
           wordPiece(context, pod, most, alignment),
+          buttonsPiece(context, pod, most),
         ],
         3,
         alignment,

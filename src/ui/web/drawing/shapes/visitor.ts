@@ -3,7 +3,7 @@
 import { isTrouble, type Visit, type Visitor } from '../../../pictures/facts/thing.ts';
 import { stateWords, widthOf } from '../../frame/drawing.ts';
 import { type Context, hueOf, outlineOf } from './context.ts';
-import { controlsPiece } from './controls.ts';
+import { buttonsPiece, controlsPiece } from './controls.ts';
 import {
   apart,
   enclosed,
@@ -45,7 +45,11 @@ export function visitorPiece(context: Context, visitor: Visitor, width = context
         looks: answer || word ? looks : 'quiet',
       });
   const body = stack(
-    [within(apart(page, controls, most, 6), { height: context.isTight ? 18 : 26 }, 0), stripPiece(visits, most)],
+    [
+      within(apart(page, controls, most, 6), { height: context.isTight ? 18 : 26 }, 0),
+      stripPiece(visits, most),
+      buttonsPiece(context, visitor, most),
+    ],
     3,
     0,
   );

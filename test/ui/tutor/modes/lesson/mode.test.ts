@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { OPENERS } from '../../../../../src/lessons/format/lesson/course.ts';
-import type { Lesson } from '../../../../../src/lessons/format/lesson/lesson.ts';
 import { POLICIES, policyOf } from '../../../../../src/ui/tutor/core/policy.ts';
 import { chooseMode } from '../../../../../src/ui/tutor/modes/lesson/mode.ts';
 
@@ -10,7 +9,7 @@ const incident = { texts: { en: { ticket: {} } } };
 const given = { kind: 'exercise', policy: POLICIES.placement } as const;
 
 const modeOf = (lesson: object, opening: object = {}) =>
-  chooseMode({ id: 'a', texts: { en: {} }, ...lesson } as Lesson, {
+  chooseMode({ id: 'a', steps: [], texts: { en: {} }, ...lesson } as never, {
     ...{ given: undefined, isAtLinkedStep: false, isTalk: false },
     ...opening,
   });
@@ -32,6 +31,9 @@ test('an exercise that is an incident has the policy of its series', () => {
 test.each([
   [opener, { isAtLinkedStep: true }, { isVisit: true, isSaved: false, isPictureFirst: true }],
   [demo, { isAtLinkedStep: true }, { isVisit: true, hasControls: true, chainsCommands: true }],
+  [{ controls: [] }, {}, { hasControls: true, listsControls: true, isSaved: true }],
+  [{ steps: [{ controls: [] }] }, { isAtLinkedStep: true }, { listsControls: true, isVisit: true }],
+  [{ controls: [] }, { given }, { hasControls: false }],
   [opener, { isTalk: true }, { isScripted: true, isPictureFirst: true, titlesSlides: false }],
   [demo, { isTalk: true }, { isScripted: true, chainsCommands: true, titlesSlides: true }],
   [{}, { isTalk: true, given }, { isScripted: false, canSkip: true, findsSetbacks: false }],

@@ -8,6 +8,7 @@ import type { Point } from '../../../canvas.ts';
 import type { Row } from '../../../rows.ts';
 import { type Area, columnsIn, middleOf } from '../../../shapes.ts';
 import { largest, total } from '../../parts/block.ts';
+import { everFewer } from '../../parts/controls.ts';
 import { emphasisOf, stateStyles } from '../../parts/look.ts';
 import { noteRows, rowsForMoments } from '../../parts/notes.ts';
 import { isEmpty, type Phrase, paintPhrase, span, widthOf } from '../../parts/phrase.ts';
@@ -52,21 +53,41 @@ type Pieces = ReturnType<typeof piecesOf>;
 /** Measuring costs more than drawing, and the same scene is drawn at several heights and while a message travels. */
 const measured = new WeakMap<ByNodeScene, Pieces>();
 
-export function drawUsual(scene: ByNodeScene, { controls, height, theme, traffic, width }: SceneRoom): Row[] {
+export function drawUsual(scene: ByNodeScene, room: SceneRoom): Row[] {
+  const { controls, controlsGiveWay, height, theme, traffic, width } = room;
   const brush = { scene, level: plainLevel, controls: controls ?? [], words: wordsIn[scene.language] };
   const inFewRows = () => inRows(brush, width, height).map((row) => paintPhrase(row, theme));
   if (height < 1 || scene.nodes.length === 0) return [];
   if (width < narrowestPicture || height < heightOf(fewestRows) + rowsForMoments(scene, width)) return inFewRows();
   const known = measured.get(scene);
   const pieces =
-    known?.room.width === width && known.room.controls === controls ? known : piecesOf(brush, { controls, width });
+    known?.room.width === width && known.room.controls === controls
+      ? known
+      : (controlsGiveWay ? piecesWithAllDetails : piecesOf)(brush, { controls, width });
   measured.set(scene, pieces);
   if (!scene.isClosed && !pieces.pills) return inFewRows();
   const rows = planOf(pieces, height);
-  const sketch: Sketch = { ...brush, sheet: new Sheet(width, heightOf(rows)), ways: new Map(), wires: new Map() };
+  const sketch: Sketch = {
+    ...pieces.brush,
+    sheet: new Sheet(width, heightOf(rows)),
+    ways: new Map(),
+    wires: new Map(),
+  };
   drawBands(sketch, pieces, rows);
   drawFlights(sketch, traffic);
   return sketch.sheet.paint(theme);
+}
+
+/** Leaves out the controls that would cost a form of the pods, or a row. */
+function piecesWithAllDetails(brush: NodeBrush, room: Pieces['room']): Pieces {
+  const bare = piecesOf({ ...brush, controls: [] }, room);
+  const formsOf = ({ fillings, shelves }: Pieces) =>
+    [...fillings, ...shelves].map(({ height, kind }) => kind + height).join();
+  for (const controls of brush.controls.length > 0 ? everFewer(brush.controls) : []) {
+    const pieces = piecesOf({ ...brush, controls }, room);
+    if (formsOf(pieces) === formsOf(bare)) return pieces;
+  }
+  return bare;
 }
 
 /** All that depends only on the width. */

@@ -1,5 +1,6 @@
 /** Adds to a step the lesson's subject, the focus of its scene, and the text that is left to read at the end. */
 
+import { controlsOfStep } from '../../../../../lessons/format/lesson/controls.ts';
 import { OPENERS } from '../../../../../lessons/format/lesson/course.ts';
 import { splitDebrief } from '../../../../../lessons/format/lesson/debrief.ts';
 import { laterPartsAt, pictureAt } from '../../../../../lessons/format/lesson/pictures.ts';
@@ -76,6 +77,7 @@ export function focusOf(run: LessonPlay, language: Language): Focus {
     firstPicture: lesson.picture,
     earlierEntries: lesson.steps.slice(0, stepIndex).flatMap((_, index) => pictureAt(lesson, index)),
     laterParts: laterPartsAt(lesson, stepIndex),
+    controls: controlsOfStep(lesson, stepIndex),
     isSecret,
     goals: state.goals,
     moments: momentsAt(run),
