@@ -5,7 +5,7 @@ import { type Block, keyed, widthInEdge, writeInEdge } from '../parts/block.ts';
 import { controlsOn } from '../parts/controls.ts';
 import { detailRows } from '../parts/details.ts';
 import { markOf, nameOf, stateOf, stateStyles, styleOfRevision } from '../parts/look.ts';
-import { asManyAsFit, dot, firstThatFits, isEmpty, type Phrase, separated, span } from '../parts/phrase.ts';
+import { asManyAsFit, dot, firstThatFits, type Phrase, separated, span } from '../parts/phrase.ts';
 import { kindOf } from '../parts/things.ts';
 import { partWordsIn } from '../parts/words.ts';
 import { allPodsOf } from './members.ts';
@@ -19,9 +19,8 @@ export function labelled(block: Block, owner: Owner, pen: Pen, isPart = false): 
   const { form, level, scene } = pen;
   const hue = isPart ? styleOfRevision(owner.revision) : undefined;
   const names = namesOf(owner, pen, isPart, hue);
-  const controls = controlsOn(owner, pen);
-  const saysWants = !isEmpty(controls) && !form.isBrief && owner.wanted !== undefined;
-  const tail = separated([saysWants ? [span(partWordsIn[scene.language].wants, 'dim')] : [], controls]);
+  const saysWants = !form.isBrief && owner.wanted !== undefined;
+  const tail = controlsOn(owner, pen, saysWants ? [span(partWordsIn[scene.language].wants, 'dim')] : []);
   const asked = isPart || form.isBrief ? [] : level.details.filter((kind) => scene.askedDetails.includes(kind));
   const least = separated([names.at(-1) ?? [], detailsOf(owner, pen, asked)[0] ?? []], dot);
   return keyed(owner.key, {

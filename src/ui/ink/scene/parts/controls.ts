@@ -12,14 +12,24 @@ import type { Brush } from './look.ts';
 import { type Phrase, type Span, separated, span } from './phrase.ts';
 import { partWordsIn } from './words.ts';
 
-export function controlsOn(thing: Thing, brush: Brush): Phrase {
-  return separated(controlsAt(brush.controls, thing).map((control) => controlOf(control, brush)));
+/** @param wants  stands before − and + */
+export function controlsOn(thing: Thing, brush: Brush, wants: Phrase = []): Phrase {
+  return separated(
+    controlsAt(brush.controls, thing).flatMap((control) => [
+      control.kind === 'replicas' ? wants : [],
+      controlOf(control, brush),
+    ]),
+  );
 }
 
-/** @returns the sets of controls to try in a narrow picture. Labelled buttons are the widest, and go first */
+/** @returns the sets of controls to try in a narrow picture. Labelled buttons are the widest: those of the pods go first, and then all */
 export function everFewer(controls: readonly PictureControl[]): (readonly PictureControl[])[] {
-  const own = controls.filter(({ kind }) => kind !== 'send');
-  return own.length > 0 && own.length < controls.length ? [controls, own] : [controls];
+  const sets = [
+    controls,
+    controls.filter((each) => each.kind !== 'send' || !each.pod),
+    controls.filter((each) => each.kind !== 'send'),
+  ];
+  return sets.filter(({ length }, index) => length > 0 && length !== sets[index - 1]?.length);
 }
 
 function controlOf(control: PictureControl, { scene }: Brush): Phrase {

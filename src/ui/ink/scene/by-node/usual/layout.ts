@@ -83,7 +83,7 @@ function piecesWithAllDetails(brush: NodeBrush, room: Pieces['room']): Pieces {
   const bare = piecesOf({ ...brush, controls: [] }, room);
   const formsOf = ({ fillings, shelves }: Pieces) =>
     [...fillings, ...shelves].map(({ height, kind }) => kind + height).join();
-  for (const controls of brush.controls.length > 0 ? everFewer(brush.controls) : []) {
+  for (const controls of everFewer(brush.controls)) {
     const pieces = piecesOf({ ...brush, controls }, room);
     if (formsOf(pieces) === formsOf(bare)) return pieces;
   }
