@@ -49,7 +49,7 @@ export interface OpenTutor {
   resize(width: number, height: number): void;
   /** Redraws everything, as after Ctrl-Z and `fg`. */
   resume(): void;
-  /** Stops the clock, which otherwise slows all tests after this one. */
+  /** Stops the clock and a talk, which otherwise slow all tests after this one. */
   close(): void;
 }
 
@@ -142,8 +142,13 @@ export function drive(
     handOver: (action: () => Promise<void>) => action(),
     leave: () => {},
   };
-  const close = app.start(device, () => {});
+  const stopClock = app.start(device, () => {});
   const { tutor } = app;
+  const close = () => {
+    stopClock();
+    // A beat would wait for the stopped clock for ever, and its timers would disturb the fake ones of a later test.
+    if (tutor.talk) tutor.actor.stop();
+  };
   const frame = () => {
     // The frame gate would do this a moment later.
     tutor.refresh();
