@@ -182,7 +182,7 @@ test('a click on a name opens its X-ray, and a control sits on its thing', () =>
   expect(drawn(samples.rollingUpdate, 7)).not.toContain('[+]');
 });
 
-test('an application that is too large for boxes says who calls whom', () => {
+test('an application that is too large for boxes lists the calls between its Services', () => {
   const names = [...'abcdefghijkl'].map((letter) => `${letter}-service-of-the-shop`);
   const tiers = names.map((name) =>
     tier({ services: [thing('service', 'Service', name)], owners: [owner('Deployment', name, [pod(name)])] }),

@@ -4,7 +4,7 @@ import type { PictureControl } from '../../../../src/ui/pictures/controls/contro
 import { type ByOwnerScene, noAttention, thingsOf } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
 import { drawByOwner } from '../../../../src/ui/web/drawing/by-owner/draw-by-owner.ts';
 import type { Drawing, Rectangle } from '../../../../src/ui/web/frame/drawing.ts';
-import { byOwner, detail, group, owner, pod, samples, thing, tier } from '../../pictures/scene/samples.ts';
+import { byOwner, detail, group, link, owner, pod, samples, thing, tier } from '../../pictures/scene/samples.ts';
 
 const rooms = {
   laptop: { width: 858, height: 541 },
@@ -117,4 +117,29 @@ it('a phone leaves out the buttons of workloads before it leaves out workloads',
   );
   const { shapes } = drawByOwner(byOwner([group(tiers)]), { ...rooms.phone, controls });
   expect(shapes.map(({ key }) => key)).toEqual(expect.arrayContaining(owners.map(({ key }) => key)));
+});
+
+/** @param calls  pairs of a calling and a called tier */
+function application(names: readonly string[], calls: readonly (readonly [number, number])[]) {
+  const tiers = names.map((name) =>
+    tier({ services: [thing('service', 'Service', name)], owners: [owner('Deployment', name, [pod(name)])] }),
+  );
+  const links = calls.map(([from, to]) => link('traffic', tiers[from]!.owners[0]!, tiers[to]!.services[0]!));
+  return { tiers, drawing: drawByOwner(byOwner([group(tiers)], { links }), rooms.laptop) };
+}
+
+it('twelve tiers stand in rows below their callers, with a wire for each call', () => {
+  const names = [...'abcdefghijkl'].map((letter) => `${letter}-service`);
+  const calls = names.slice(1).map((_, index) => [Math.floor(index / 4), index + 1] as const);
+  const { drawing, tiers } = application(names, calls);
+  const tops = tiers.map(({ owners }) => drawing.shapes.find(({ key }) => key === owners[0]!.key)?.y ?? NaN);
+  expect(calls.filter(([from, to]) => !(tops[from]! < tops[to]!))).toEqual([]);
+  expect(drawing.wires.filter(({ kind }) => kind === 'request')).toHaveLength(calls.length);
+});
+
+it('a call to the tier after the next passes above the Service between them', () => {
+  const { drawing, tiers } = application(['worker', 'db', 'redis'], [[0, 2]]);
+  const between = drawing.shapes.find(({ key }) => key === tiers[1]!.services[0]!.key)!;
+  const ys = [...drawing.wires[0]!.path.matchAll(/[\d.-]+[ ,]([\d.-]+)/g)].map(([, y]) => Number(y));
+  expect(Math.min(...ys)).toBeLessThan(between.y);
 });

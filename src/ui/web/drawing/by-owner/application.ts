@@ -4,6 +4,7 @@ import { cardPiece } from '../shapes/card.ts';
 import { loose, nothing, type Piece, type Placed, placed, row, stack, within } from '../shapes/piece.ts';
 import { tallyPiece, visitorPiece } from '../shapes/visitor.ts';
 import type { OwnerContext } from './form.ts';
+import { layersPiece } from './layers.ts';
 import { type TierPiece, tierPiece } from './tier.ts';
 
 /** Its name and its address then share a line. */
@@ -13,19 +14,21 @@ const lowVisitorWidth = 230;
 export function applicationPiece(context: OwnerContext, group: Group, width: number, isAlone: boolean): Piece {
   const { isTight } = context;
   const gap = isTight ? 20 : 36;
+  const isDown = context.form.tiers === 'down';
   const visitors = stack(
-    group.visitors.map((visitor) => visitorPiece(context, visitor, context.form.isDown ? lowVisitorWidth : undefined)),
+    group.visitors.map((visitor) => visitorPiece(context, visitor, isDown ? lowVisitorWidth : undefined)),
     6,
   );
   const entrance = group.entrance.map((thing) => cardPiece(context, thing));
   const start = row([visitors, ...entrance], gap);
+  if (context.form.tiers === 'layers') return layersPiece(context, start, group.tiers, width);
   const services = group.tiers.map((tier) =>
     row(
-      tier.services.map((service) => cardPiece(context, service, context.form.isDown ? { most: 150 } : {})),
+      tier.services.map((service) => cardPiece(context, service, isDown ? { most: 150 } : {})),
       gap / 2,
     ),
   );
-  if (context.form.isDown) return stack([start, downwards(context, group, services, width)], 8, 0);
+  if (isDown) return stack([start, downwards(context, group, services, width)], 8, 0);
   const tiers = tiersOf(context, group, width, gap, isAlone && group.entrance.length === 0);
   const [first] = group.visitors;
   const tally = first && !isTight ? loose(`tally ${first.key}`, tallyPiece(context, first.visits)) : nothing;

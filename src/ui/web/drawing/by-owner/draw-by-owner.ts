@@ -21,16 +21,19 @@ export function drawByOwner(scene: ByOwnerScene, room: DrawingRoom): Drawing {
   return { ...drawingOf({ ...piece, shapes: [...piece.shapes, ...signs] }), zoom, wires, flights };
 }
 
-/** A workload that is drawn as one line takes the wires of its pods. Of several wires, one that is at fault stays. */
+/** A workload that is drawn as one line takes the wires of its pods, and of its Services if they are not drawn. Of several wires, one that is at fault stays. */
 function withStandIns(scene: ByOwnerScene, shapes: readonly Shape[]): ByOwnerScene {
-  const owners = scene.groups.flatMap(({ tiers }) => tiers.flatMap((tier) => tier.owners));
-  const lines = owners.filter(({ key }) => shapeAt(shapes, key)?.kind === 'card');
-  const standIns = new Map(lines.flatMap((owner) => podsIn(owner).listed.map(({ key }) => [key, owner.key])));
+  const standIns = new Map<string, string>();
+  for (const { owners, services } of scene.groups.flatMap(({ tiers }) => tiers)) {
+    const undrawn = services.filter(({ key }) => !shapeAt(shapes, key));
+    for (const owner of owners.filter(({ key }) => shapeAt(shapes, key)?.kind === 'card').reverse())
+      for (const { key } of [...podsIn(owner).listed, ...undrawn]) standIns.set(key, owner.key);
+  }
   const drawn = (key: string) => standIns.get(key) ?? key;
   const links = new Map<string, Link>();
   for (const link of scene.links.toSorted((a, b) => Number(isFault(a)) - Number(isFault(b)))) {
     const [from, to] = [drawn(link.from), drawn(link.to)];
-    links.set(`${link.kind} ${from} ${to}`, { ...link, from, to });
+    if (from !== to) links.set(`${link.kind} ${from} ${to}`, { ...link, from, to });
   }
   const trips = scene.trips.map((trip) => ({ ...trip, way: trip.way.map(drawn) }));
   return { ...scene, links: standIns.size === 0 ? scene.links : [...links.values()], trips };

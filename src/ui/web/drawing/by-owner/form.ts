@@ -4,8 +4,8 @@ import type { Context } from '../shapes/context.ts';
 export interface Form {
   /** A workload is a box around its ReplicaSets, or only around its pods, or a single line. */
   readonly owners: 'boxes' | 'lines' | 'nested';
-  /** The tiers stand one below the other, each on the right of its Service. */
-  readonly isDown: boolean;
+  /** The tiers stand side by side, or one below the other on the right of their Services, or in rows below their callers. */
+  readonly tiers: 'across' | 'down' | 'layers';
 }
 
 export interface OwnerContext extends Context {
@@ -14,9 +14,9 @@ export interface OwnerContext extends Context {
 
 /** @returns the richest first */
 export function formsOf({ isTight, level }: Context): Form[] {
-  const across = (owners: Form['owners']) => ({ owners, isDown: false });
-  const down: Form = { owners: 'lines', isDown: true };
-  if (level.pods !== 'names') return [across('lines'), down];
+  const across = (owners: Form['owners']) => ({ owners, tiers: 'across' }) as const;
+  const down: Form = { owners: 'lines', tiers: 'down' };
+  if (level.pods !== 'names') return [across('lines'), { owners: 'lines', tiers: 'layers' }, down];
   if (!isTight) return [across('nested')];
   return [across('nested'), across('boxes'), ...(level.details.length === 0 ? [down] : [])];
 }

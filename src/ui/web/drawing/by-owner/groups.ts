@@ -15,6 +15,7 @@ const leastTier = { width: 100, height: 38 };
 /** The room that one of many pods takes, with its share of the boxes, the cards and the wires. */
 const namedPodArea = { large: 30_000, small: 11_000 };
 const fewPods = 8;
+const fewTiers = 4;
 
 /**
  * @param all  the groups of the scene. The tiers that are left out are counted
@@ -38,18 +39,17 @@ export function groupsPiece(context: Context, groups: readonly Group[], all: rea
 }
 
 /** Saves laying out a large scene in every form, several times a second. */
-function mayFit(
-  { isTight, level }: Context,
-  groups: readonly Group[],
-  { isDown }: Form,
-  { height, width }: Size,
-): boolean {
+function mayFit({ isTight, level }: Context, groups: readonly Group[], form: Form, { height, width }: Size): boolean {
   const pods = groups.flatMap(({ tiers }) => tiers).reduce((sum, tier) => sum + podsIn(tier).listed.length, 0);
   const podArea = isTight ? namedPodArea.small : namedPodArea.large;
   if (level.pods === 'names' && pods > fewPods && pods * podArea > width * height) return false;
   const longest = Math.max(...groups.map(({ tiers }) => tiers.length));
-  const fitsInLine = isDown ? longest * leastTier.height <= height : longest * leastTier.width <= width;
-  return fitsInLine && tiersIn(groups) * leastTier.width * leastTier.height <= width * height;
+  const suits = {
+    across: longest * leastTier.width <= width,
+    down: longest * leastTier.height <= height,
+    layers: longest > fewTiers,
+  };
+  return suits[form.tiers] && tiersIn(groups) * leastTier.width * leastTier.height <= width * height;
 }
 
 function tiersIn(groups: readonly Group[]): number {

@@ -53,17 +53,19 @@ export function ownerPiece(context: OwnerContext, owner: Owner, room: OwnerRoom)
 }
 
 function linePiece(context: OwnerContext, owner: Owner, most: number): Piece {
-  const title = titlePiece(context, context.form.isDown ? { ...owner, kind: '' } : owner, 0, 0);
+  const { tiers } = context.form;
+  const title = titlePiece(context, tiers === 'across' ? owner : { ...owner, kind: '' }, 0, 0);
   const full = row([countPiece(context, owner), controlsPiece(context, owner)], 8);
   // On a phone, the other tiers of an application matter more than this one's buttons.
-  const isCrowded = context.form.isDown && title.width + leastPodsWidth + full.width + 30 > most;
+  const isCrowded = tiers === 'down' && title.width + leastPodsWidth + full.width + 30 > most;
   const corner = isCrowded ? countPiece(context, owner) : full;
   const between = most - title.width - corner.width - 30;
   const pods = (width: number) => podsPiece(context, owner.key, podsIn(owner), width);
   const line = row([title, pods(Math.max(leastPodsWidth, between)), corner], 8);
   // Pods that would take several short rows get the whole width.
   const whole = line.height > 60 ? stack([pods(most - 14), row([title, corner], 16)], 4) : line;
-  return enclosed(padded(whole, 7, 3), outlineOf(context, owner, 'card'));
+  const narrow = stack([title, row([pods(Math.max(leastPodsWidth, title.width)), corner], 8)], 0);
+  return enclosed(padded(tiers === 'layers' ? narrow : whole, 7, 3), outlineOf(context, owner, 'card'));
 }
 
 function isNested({ form, scene: { attention, notes } }: OwnerContext, { owners }: Owner, room: OwnerRoom): boolean {

@@ -37,7 +37,7 @@ interface Route {
   readonly tip: readonly [Point, Point];
 }
 
-const signSize = 16;
+export const signSize = 16;
 /** A wire that passes below pods keeps this distance. */
 const laneGap = 6;
 
@@ -101,7 +101,8 @@ function keyOf({ from, kind, to }: Link): string {
   return `${kind} ${from} ${to}`;
 }
 
-function signOf(link: Link, [x, y]: Point): readonly Shape[] {
+/** The sign of a link that is at fault, around a point of its wire. */
+export function signOf(link: Link, [x, y]: Point): readonly Shape[] {
   const { health, word } = link;
   const face = within(text(glyphs[health], 'code', { tone: health }), { width: signSize, height: signSize });
   const sign = enclosed(face, { key: keyOf(link), kind: 'capsule', health, looks: 'thing faulty', name: word });
@@ -116,12 +117,17 @@ function callRoute(from: Shape, to: Shape, shapes: readonly Shape[]): Route | un
   const isAround = (box: Shape) => box.kind === 'box' && box.looks.includes('a-owner') && contains(box, from);
   const box = shapes.find(isAround) ?? from;
   if (to.kind !== 'capsule' || bottomEdge(to) > box.y || to.x < rightEdge(box) + 18) return undefined;
-  const [start, end] = [rightOf(box), leftOf(to)];
-  const x = start[0] + Math.min(16, (end[0] - start[0]) / 2);
-  const corner: Point = [x, end[1]];
+  const [start, side] = [rightOf(box), leftOf(to)];
+  const x = start[0] + Math.min(16, (side[0] - start[0]) / 2);
+  // A wire that passed behind another Service would seem to begin there, so it passes above.
+  const isBlocked = shapes.some(
+    (shape) => shape.kind === 'capsule' && shape.x > x && shape.x < to.x && Math.abs(shape.y - to.y) < to.height,
+  );
+  const [end, y] = isBlocked ? [topOf(to), to.y - 2 * laneGap] : [side, side[1]];
+  const corner: Point = [isBlocked ? end[0] : x, y];
   return {
-    path: pathOf([start, [x, start[1]], corner, end]),
-    middle: [x, (start[1] + end[1]) / 2],
+    path: pathOf([start, [x, start[1]], [x, y], ...(isBlocked ? [corner] : []), end]),
+    middle: [x, (start[1] + y) / 2],
     tip: [corner, end],
   };
 }
