@@ -48,13 +48,16 @@ const presentIndexes = new MomentMemo<string, Index>();
 /** Lists each object under '', under its namespace, and under the uid of each owner. */
 function indexOf(objects: readonly Api.KubeObject[]): Index {
   const index = new Map<string, Api.KubeObject[]>();
+  const add = (key: string, object: Api.KubeObject) => {
+    const list = index.get(key);
+    if (!list) index.set(key, [object]);
+    else if (list.at(-1) !== object) list.push(object);
+  };
   for (const object of objects) {
     const { namespace = '', ownerReferences = [] } = object.metadata;
-    for (const key of new Set(['', namespace, ...ownerReferences.map(({ uid }) => uid)])) {
-      const list = index.get(key) ?? [];
-      list.push(object);
-      index.set(key, list);
-    }
+    add('', object);
+    add(namespace, object);
+    for (const { uid } of ownerReferences) add(uid, object);
   }
   return index;
 }

@@ -3,7 +3,7 @@
 import { createStoreReader } from '../../../sim/cluster/observe/changes.ts';
 import { clusterStore } from '../../../sim/cluster/observe/etcd.ts';
 import type { KernelState } from '../../../sim/cluster/world.ts';
-import type { Pod } from '../../../sim/k8s/api/types.ts';
+import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
 
 const podReader = createStoreReader('pods', (object) => object as Pod);
 
@@ -12,7 +12,7 @@ export function storedPods(state: KernelState): readonly Pod[] {
   return podReader.read(clusterStore(state));
 }
 
-export function byAge(a: Pod, b: Pod): number {
+export function byAge(a: KubeObject, b: KubeObject): number {
   const [first = '', second = ''] = [a.metadata.creationTimestamp, b.metadata.creationTimestamp];
   return first < second ? -1 : first > second ? 1 : 0;
 }

@@ -8,7 +8,7 @@ import type { KubeObject } from '../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { MomentMemo } from './moment-memo.ts';
 import { all, targetOf, textAt } from './objects.ts';
-import { isOfSystem, topOwnerOf, workloadsIn } from './workloads.ts';
+import { isOfUsers, topOwnerOf, workloadsIn } from './workloads.ts';
 
 export interface Touch {
   readonly target: string;
@@ -112,10 +112,6 @@ export function customObjectsIn(world: World): string[] {
 
 function isAlone({ metadata }: KubeObject): boolean {
   return metadata.ownerReferences?.[0]?.kind !== 'Deployment';
-}
-
-function isOfUsers({ metadata }: KubeObject): boolean {
-  return !isOfSystem(metadata.namespace);
 }
 
 function newestOf(objects: readonly KubeObject[]): string[] {

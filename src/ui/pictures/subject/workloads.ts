@@ -5,7 +5,16 @@ import { objectNamed, partsOfTarget } from '../../../sim/cluster/observe/objects
 import { storedObject } from '../../../sim/cluster/observe/revisions.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { matchesSelector, parseSelector } from '../../../sim/k8s/api/selector.ts';
-import type { CronJob, DaemonSet, Deployment, Job, Pod, ReplicaSet, StatefulSet } from '../../../sim/k8s/api/types.ts';
+import type {
+  CronJob,
+  DaemonSet,
+  Deployment,
+  Job,
+  KubeObject,
+  Pod,
+  ReplicaSet,
+  StatefulSet,
+} from '../../../sim/k8s/api/types.ts';
 import { MomentMemo } from './moment-memo.ts';
 import { all, named, targetOf } from './objects.ts';
 
@@ -119,4 +128,8 @@ export function isOfSystem(namespace = ''): boolean {
   return /^kube-|-system$|-operator$|^(cert-manager|ingress-nginx|local-path-storage|nginx-gateway|traefik)$/.test(
     namespace,
   );
+}
+
+export function isOfUsers({ metadata }: KubeObject): boolean {
+  return !isOfSystem(metadata.namespace);
 }

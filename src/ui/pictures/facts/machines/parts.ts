@@ -38,7 +38,7 @@ export function stateOfPart(machines: Machines, { health, host, id, name, state 
   // Installing the package starts the kubelet, which keeps exiting until it is configured.
   const keepsExiting = isBeingBuilt && name !== 'kubelet' && isUnitStarted(world.kernel, host, name);
   const isUnstarted = (state === 'notStarted' && !keepsExiting) || (isAbsent && isBeingBuilt);
-  // A unit that somebody has stopped may be the cause.
+  // While the cause is secret, only a missing unit file shows, because a stopped unit could be the cause.
   const isUnbuilt = () =>
     isBeingBuilt && fileOn(world.kernel.state, host, `/etc/systemd/system/${name}.service`) === undefined;
   if (isUnstarted && (!isSecret || isUnbuilt())) return emptyPlace(words.notStarted);

@@ -16,7 +16,7 @@ import { podsOfWorkload, type WorkloadObject } from '../../subject/workloads.ts'
 import { isFault, type Lifecycle, noPods, type Owner, type Pods } from '../thing.ts';
 import { isRecent, justDeletedPods, oldestFirst } from './ages.ts';
 import { detailsOfTemplate, remark } from './details.ts';
-import { podsOf, podThingsOf } from './pod-of.ts';
+import { mostExamined, podsOf, podThingsOf } from './pod-of.ts';
 import { revisionOfOwner } from './revisions.ts';
 import { podWords } from './words.ts';
 
@@ -95,7 +95,8 @@ function ownPodsOf(subject: Subject, workload: Exclude<OwnerObject, CronJob | De
   const shown = kind === 'Job' || own.every(isOver) ? own : own.filter(isShown);
   const gone = justDeletedPods(subject).filter((pod) => pod.metadata.ownerReferences?.[0]?.uid === metadata.uid);
   const objects = [...shown, ...gone.reverse().slice(0, Math.max(0, mostWithGone - shown.length))];
-  const things = podThingsOf(subject, objects.sort(kind === 'StatefulSet' ? byOrdinal : oldestFirst));
+  if (objects.length <= mostExamined) objects.sort(kind === 'StatefulSet' ? byOrdinal : oldestFirst);
+  const things = podThingsOf(subject, objects);
   const isComplete = kind === 'Job' && isTrue(workload, 'Complete');
   const pods = isComplete ? things.map((pod) => ({ ...pod, health: 'off' }) as const) : things;
   const isComing = isRecent(world, metadata.creationTimestamp) || pods.some(({ health }) => health === 'working');

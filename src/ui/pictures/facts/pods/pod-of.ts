@@ -20,7 +20,7 @@ const mostListed = 24;
 /** No medium has room for the details of more pods in one box. */
 const mostDetailed = 12;
 /** More pods than this are only counted. */
-const mostExamined = 200;
+export const mostExamined = 200;
 
 /** The order in which counts are shown. */
 const lifecycles: readonly Lifecycle[] = [

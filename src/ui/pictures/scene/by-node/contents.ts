@@ -9,11 +9,13 @@ import { ownerThingOf } from '../../facts/pods/owner-of.ts';
 import { noPods, type Thing } from '../../facts/thing.ts';
 import { calleesOf } from '../../facts/traffic/callees.ts';
 import type { Caller } from '../../facts/traffic/callers.ts';
+import { isRoute, isService } from '../../facts/traffic/routes.ts';
 import { backendsOf } from '../../facts/traffic/services.ts';
 import { all, targetOf } from '../../subject/objects.ts';
+import { byAge } from '../../subject/pods.ts';
 import type { Subject } from '../../subject/subject.ts';
 import {
-  isOfSystem,
+  isOfUsers,
   podsOfEntry,
   podsOfWorkload,
   type WorkloadObject,
@@ -35,8 +37,6 @@ export interface Contents {
 const mostEntrances = 4;
 const mostObjects = 8;
 
-const isService = (target: string) => target.startsWith('service/');
-const isRoute = (target: string) => /^(ingress|httproute|grpcroute)\//.test(target);
 const hasOwnPlace = (target: string) => /^(pods?|service|ingress|httproute|grpcroute|node|dns)(\/|$)/.test(target);
 
 export function contentsOf(subject: Subject, callers: readonly Caller[]): Contents {
@@ -68,10 +68,6 @@ export function contentsOf(subject: Subject, callers: readonly Caller[]): Conten
     ],
     furtherCount: entrances.slice(mostEntrances).length + objects.slice(mostObjects).length,
   };
-}
-
-function isOfUsers({ metadata }: { readonly metadata: ApiPod['metadata'] }): boolean {
-  return !isOfSystem(metadata.namespace);
 }
 
 /** With the ReplicaSets that have no Deployment. */
@@ -109,12 +105,8 @@ function entrancesOf(
 }
 
 function newestService(world: Subject['world']): string[] {
-  const born = ({ metadata }: { readonly metadata: ApiPod['metadata'] }) => metadata.creationTimestamp ?? '';
   const own = all(world, 'Service').filter((service) => service.spec.selector && isOfUsers(service));
-  return own
-    .sort((a, b) => born(a).localeCompare(born(b)))
-    .map(targetOf)
-    .slice(-1);
+  return own.sort(byAge).map(targetOf).slice(-1);
 }
 
 /** A workload brings its claims for the entry `volumes`. */

@@ -3,7 +3,6 @@
 import type { TrafficView } from '../../../cluster/time/traffic-view.ts';
 import { recentHops } from '../../../pictures/scene/by-node/messages.ts';
 import type { ByNodeScene } from '../../../pictures/scene/cluster-scene.ts';
-import { glyphs } from '../../../words/health.ts';
 import {
   bottomOf,
   elbow,
@@ -18,8 +17,7 @@ import {
   topOf,
   type Wire,
 } from '../../frame/drawing.ts';
-import { enclosed, placed, text, within } from '../shapes/piece.ts';
-import { shapeAt, type Wiring } from '../shapes/wires.ts';
+import { shapeAt, signOf, signSize, type Wiring } from '../shapes/wires.ts';
 
 type Hop = TrafficView['flying'][number];
 
@@ -27,7 +25,6 @@ type Hop = TrafficView['flying'][number];
 type Ways = ReadonlyMap<string, readonly Point[]>;
 
 const mostMessages = 12;
-const signSize = 16;
 const hubKey = 'kube-apiserver';
 
 export function planeWiringOf(scene: ByNodeScene, shapes: readonly Shape[], traffic: TrafficView | undefined): Wiring {
@@ -120,15 +117,12 @@ function signsOf({ links }: ByNodeScene, ways: Ways, shapes: readonly Shape[]): 
     links
       .filter(({ kind }) => kind === 'network')
       .toReversed()
-      .map((link) => [`network ${link.from} ${link.to}`, link]),
+      .map((link) => [`${link.from} ${link.to}`, link]),
   );
-  return [...faults].flatMap(([key, { from, health, to, word }]) => {
-    const [one, other] = [shapeAt(shapes, from), shapeAt(shapes, to)];
-    const point = to === hubKey ? startOf(ways.get(from) ?? []) : one && other && between(one, other);
-    if (!point) return [];
-    const face = within(text(glyphs[health], 'code', { tone: health }), { width: signSize, height: signSize });
-    const sign = enclosed(face, { key, kind: 'capsule', health, looks: 'thing faulty', name: word });
-    return placed(sign, [[sign, point[0] - signSize / 2, point[1] - signSize / 2]]).shapes;
+  return [...faults.values()].flatMap((link) => {
+    const [one, other] = [shapeAt(shapes, link.from), shapeAt(shapes, link.to)];
+    const point = link.to === hubKey ? startOf(ways.get(link.from) ?? []) : one && other && between(one, other);
+    return point ? signOf(link, point) : [];
   });
 }
 

@@ -3,9 +3,9 @@
 import type { Visitor } from '../../../pictures/facts/thing.ts';
 import type { ByNodeScene } from '../../../pictures/scene/cluster-scene.ts';
 import { cardPiece } from '../shapes/card.ts';
-import { type Context, hueOf } from '../shapes/context.ts';
-import { apart, flow, loose, nothing, onChip, type Piece, row, stack, text, within } from '../shapes/piece.ts';
-import { visitorPiece } from '../shapes/visitor.ts';
+import type { Context } from '../shapes/context.ts';
+import { apart, flow, loose, nothing, type Piece, row, stack, text, within } from '../shapes/piece.ts';
+import { visitorPiece, visitPiece } from '../shapes/visitor.ts';
 import { drawingWords } from '../shapes/words.ts';
 import { isPointedAt, type NodeContext } from './form.ts';
 import { partPiece } from './nodes.ts';
@@ -87,17 +87,7 @@ export function wideStripPiece(context: Context, { name, visits }: Visitor, widt
   const tallyWidth = tallyOf(99, 99).width;
   const room = width - title.width - tallyWidth - 16;
   const shown = visits.slice(-Math.max(1, Math.floor(room / (size + 3))));
-  const cells = shown.map(({ outcome, revision }) => {
-    const hue = outcome === 'answered' ? hueOf(revision) : '';
-    const signs = {
-      answered: hue === '' ? '' : String((revision?.number ?? 0) % 10),
-      failed: '✗',
-      slow: '▲',
-      silent: '',
-    };
-    const sign = text(signs[outcome], size < 18 ? 'code' : 'title', { looks: 'on-visit' });
-    return onChip(within(sign, { width: size, height: size }), 'visit', `${outcome} ${hue}`);
-  });
+  const cells = shown.map((visit) => visitPiece(visit, { width: size, height: size }, size < 18 ? 'code' : 'title'));
   const lost = shown.filter(({ outcome }) => outcome === 'failed').length;
   const answered = shown.filter(({ outcome }) => outcome === 'answered' || outcome === 'slow').length;
   const tally = within(tallyOf(answered, lost, shown.at(-1)?.outcome === 'silent'), { width: tallyWidth }, 1);

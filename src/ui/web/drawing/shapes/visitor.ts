@@ -1,7 +1,7 @@
 /** The visitor is a small browser window: its address, the page that it got, and a strip of its latest requests. */
 
 import { isTrouble, type Visit, type Visitor } from '../../../pictures/facts/thing.ts';
-import { stateWords, widthOf } from '../../frame/drawing.ts';
+import { type Font, type Size, stateWords, widthOf } from '../../frame/drawing.ts';
 import { type Context, hueOf, outlineOf } from './context.ts';
 import { buttonsPiece, controlsPiece } from './controls.ts';
 import {
@@ -59,23 +59,20 @@ export function visitorPiece(context: Context, visitor: Visitor, width = context
   return enclosed(window, outlineOf(context, visitor, 'window'));
 }
 
-/** A cell has the number of its revision or a sign, so that its colour is not needed. */
 function stripPiece(visits: readonly Visit[], width: number): Piece {
-  const cells = shownVisits(visits, width).map(({ outcome, revision }) => {
-    const hue = outcome === 'answered' ? hueOf(revision) : '';
-    const signs = {
-      answered: hue === '' ? '' : String((revision?.number ?? 0) % 10),
-      failed: '✗',
-      slow: '▲',
-      silent: '',
-    };
-    return onChip(within(text(signs[outcome], 'code', { looks: 'on-visit' }), cell), 'visit', `${outcome} ${hue}`);
-  });
-  return row(cells, cellGap);
+  const shown = visits.slice(-Math.floor((width + cellGap) / (cell.width + cellGap)));
+  return row(
+    shown.map((visit) => visitPiece(visit, cell, 'code')),
+    cellGap,
+  );
 }
 
-function shownVisits(visits: readonly Visit[], width: number): readonly Visit[] {
-  return visits.slice(-Math.floor((width + cellGap) / (cell.width + cellGap)));
+/** A cell of a strip has the number of its revision or a sign, so that its colour is not needed. */
+export function visitPiece({ outcome, revision }: Visit, size: Size, font: Font): Piece {
+  const hue = outcome === 'answered' ? hueOf(revision) : '';
+  const number = hue === '' ? '' : String((revision?.number ?? 0) % 10);
+  const sign = { answered: number, failed: '✗', slow: '▲', silent: '' }[outcome];
+  return onChip(within(text(sign, font, { looks: 'on-visit' }), size), 'visit', `${outcome} ${hue}`);
 }
 
 /** `15 answered, 0 lost` */
