@@ -17,7 +17,7 @@ import { createState, type TutorState } from '../../../src/ui/tutor/app/statecha
 import { textFor } from '../../../src/ui/tutor/app/text/text.ts';
 import { policyOf } from '../../../src/ui/tutor/core/policy.ts';
 import type { ClusterProvider } from '../../../src/ui/tutor/live-cluster/cluster-provider.ts';
-import { staticCluster } from '../../../src/ui/tutor/live-cluster/static-cluster.ts';
+import { noCluster } from '../../../src/ui/tutor/live-cluster/static-cluster.ts';
 import type { LessonSummary } from '../../../src/ui/tutor/modes/course/lesson-summary.ts';
 import type { LessonRun } from '../../../src/ui/tutor/modes/lesson/open/open-lesson.ts';
 import type { LessonView } from '../../../src/ui/tutor/modes/lesson/view/step-view.ts';
@@ -307,7 +307,7 @@ export function fakeProvider(): ClusterProvider & { view: ClusterView } {
     shownControls: () => [],
     stage: (language: Language) => websites[language],
     asksForStage: () => false,
-    scene: staticCluster((): ClusterView => provider.view).scene,
+    scene: noCluster.scene,
     faults: {
       broken: () => [{ number: 1, name: 'power node-2' }],
       next: () => ({ asks: 'KIND', words: ['kill', 'power', 'cut'] }),

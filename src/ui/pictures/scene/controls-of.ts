@@ -2,11 +2,11 @@
 
 import { programOf } from '../../../lessons/run/moments/target.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
-import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
 import type { PictureControl } from '../controls/control.ts';
 import { buttonsOn, isListed } from '../controls/listed.ts';
 import { deletionOf, replicasOf } from '../controls/objects.ts';
 import { switchOf } from '../controls/switches.ts';
+import { isPod } from '../facts/pods/ages.ts';
 import type { Thing } from '../facts/thing.ts';
 import type { Subject } from '../subject/subject.ts';
 import { workloadsNamed } from '../subject/workloads.ts';
@@ -44,9 +44,5 @@ function controlsOfThing({ key, name, shape }: Thing, { language, world }: Subje
   if (programOf(key)?.host) return switchOf(state, key, language);
   if (shape === 'owner') return workloadsNamed(world, [key]).flatMap((workload) => replicasOf(workload, language));
   const object = shape === 'pod' ? objectNamed(state, key) : undefined;
-  return object && isPod(object) ? deletionOf(object, language) : [];
-}
-
-function isPod(object: KubeObject): object is Pod {
-  return object.kind === 'Pod';
+  return isPod(object) ? deletionOf(object, language) : [];
 }

@@ -8,7 +8,7 @@ import type { KubeObject } from '../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { MomentMemo } from './moment-memo.ts';
 import { all, targetOf, textAt } from './objects.ts';
-import { isOfUsers, topOwnerOf, workloadsIn } from './workloads.ts';
+import { isLone, isOfUsers, topOwnerOf, workloadsIn } from './workloads.ts';
 
 export interface Touch {
   readonly target: string;
@@ -78,14 +78,13 @@ export function applicationsIn(world: World, namespace?: string): string[] {
 }
 
 function readApplications(world: World, namespace: string | undefined): string[] {
-  const workloads = [...workloadsIn(world, namespace), ...all(world, 'ReplicaSet', namespace).filter(isAlone)];
-  const hasWorkload = ({ metadata }: KubeObject) => /Set$|^Job$/.test(metadata.ownerReferences?.[0]?.kind ?? '');
+  const workloads = [...workloadsIn(world, namespace), ...all(world, 'ReplicaSet', namespace).filter(lacksDeployment)];
   const objects = [
     ...all(world, 'Ingress', namespace),
     ...customObjects(world.kernel.state, 'httproute', namespace),
     ...all(world, 'Service', namespace).filter((service) => targetOf(service) !== 'service/default/kubernetes'),
     ...workloads,
-    ...all(world, 'Pod', namespace).filter((pod) => !hasWorkload(pod)),
+    ...all(world, 'Pod', namespace).filter(isLone),
   ];
   return newestOf(namespace === undefined ? objects.filter(isOfUsers) : objects);
 }
@@ -110,7 +109,7 @@ export function customObjectsIn(world: World): string[] {
   );
 }
 
-function isAlone({ metadata }: KubeObject): boolean {
+function lacksDeployment({ metadata }: KubeObject): boolean {
   return metadata.ownerReferences?.[0]?.kind !== 'Deployment';
 }
 

@@ -94,8 +94,12 @@ export function targetsOfPods(world: World, entry: string): string[] {
   const workloads = workloadsIn(world, namespace).filter((workload) =>
     matchesPattern(name, `${workload.metadata.name}-`, templateOf(workload).metadata?.labels),
   );
-  const isLone = ({ metadata }: Pod) => !/Set$|^Job$/.test(metadata.ownerReferences?.[0]?.kind ?? '');
   return [...workloads, ...podsOfEntry(world, entry).filter(isLone)].map(targetOf);
+}
+
+/** Whether the pod belongs to no workload. */
+export function isLone({ metadata }: Pod): boolean {
+  return !/Set$|^Job$/.test(metadata.ownerReferences?.[0]?.kind ?? '');
 }
 
 /** @param pattern  a selector such as `app=web`, or the beginning of a name */

@@ -1,14 +1,13 @@
 /** A `ClusterProvider` in which nothing happens, for the time before the simulator is loaded and for benchmarks. */
 import { laptopPlace } from '../../../shell/laptop/place.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
-import type { ClusterView } from '../../cluster/parts-view.ts';
 import { PauseHolders } from '../../cluster/time/pause-holders.ts';
 import { emptyByNode } from '../../pictures/scene/by-node/empty.ts';
 import type { ByNodeScene } from '../../pictures/scene/cluster-scene.ts';
 import { emptyScene, type Scene } from '../../pictures/scene/scene.ts';
 import type { ClusterProvider } from './cluster-provider.ts';
 
-export function staticCluster(view: () => ClusterView): ClusterProvider {
+function staticCluster(): ClusterProvider {
   const lastStage = memoizeLast<ByNodeScene>();
   const lastScene = memoizeLast<Scene>();
   const clock = { clock: () => ({ atUs: 0, isPaused: true, speed: 1, earliestUs: 0 }), setPaused: () => {} };
@@ -19,7 +18,7 @@ export function staticCluster(view: () => ClusterView): ClusterProvider {
     repro: '',
     realFiles: { copied: [], used: [] },
     crashes: [],
-    cluster: view,
+    cluster: () => ({ name: '', nodes: [], pods: [], services: 0 }),
     scene: (language) => lastScene([language], () => emptyScene(language)),
     stage: (language) => lastStage([language], () => emptyByNode(language)),
     asksForStage: () => false,
@@ -66,4 +65,4 @@ export function staticCluster(view: () => ClusterView): ClusterProvider {
 }
 
 /** Stands in until the page's website or the linked lesson is open, so that no unseen cluster boots meanwhile. */
-export const noCluster = staticCluster(() => ({ name: '', nodes: [], pods: [], services: 0 }));
+export const noCluster = staticCluster();

@@ -7,6 +7,7 @@ import { findKind } from '../../../../sim/k8s/api/kinds.ts';
 import type { KubeObject } from '../../../../sim/k8s/api/types.ts';
 import { targetOf, textAt, valuesAt } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
+import { isRecent, secondsSince } from '../pods/ages.ts';
 import { broken, type Detail, emptyPlace, good, isFault, type State, unrevealed, warning, working } from '../thing.ts';
 import { excerptOf } from './excerpt.ts';
 import { usersOf } from './references.ts';
@@ -17,7 +18,6 @@ const vitalConditions = /^(Ready|Available|Programmed)$/;
 /** An HPA ignores a load that is less than a tenth above its target. */
 const tolerance = 1.1;
 /** A new object may take this long to work before that counts as a fault. */
-const patienceSeconds = 10;
 const mostColumns = 3;
 
 export const neutral = (word: string): State => ({ ...unrevealed, word });
@@ -50,7 +50,7 @@ export function statusOf(subject: Subject, object: KubeObject): State {
   const { creationTimestamp, deletionTimestamp } = object.metadata;
   const [user] = object.kind === 'PersistentVolumeClaim' ? usersOf(subject.world, targetOf(object)) : [];
   const times = [creationTimestamp, deletionTimestamp, user?.metadata.creationTimestamp];
-  return times.some((time) => Math.abs(secondsSince(subject, time)) < patienceSeconds) ? working(status.word) : status;
+  return times.some((time) => isRecent(subject.world, time)) ? working(status.word) : status;
 }
 
 function settledStatusOf(subject: Subject, object: KubeObject): State {
@@ -63,7 +63,7 @@ function settledStatusOf(subject: Subject, object: KubeObject): State {
   if (failed) return broken(kind === 'Node' ? 'NotReady' : words.not(textAt(failed, 'type')));
   if (at('spec.unschedulable') === 'true') return warning('SchedulingDisabled');
   if (at('status.readyToUse') === 'false') return warning('READYTOUSE false');
-  if (secondsSince(subject, at('status.renewalTime')) > 60) return warning(words.overdue);
+  if (secondsSince(subject.world, at('status.renewalTime')) > 60) return warning(words.overdue);
   if (at('spec.type') === 'LoadBalancer' && valuesAt(object, 'status.loadBalancer.ingress').length === 0)
     return warning('EXTERNAL-IP <pending>');
   if (kind === 'Gateway' && at('status.addresses.value') === '') return warning(words.without('ADDRESS'));
@@ -115,6 +115,3 @@ function cellsOf({ world }: Subject, object: KubeObject): (readonly [string, str
 }
 
 /** @returns NaN without a time */
-function secondsSince({ world }: Subject, time: string | undefined): number {
-  return (wallMs(world.kernel.state, 'laptop') - Date.parse(time ?? '')) / 1_000;
-}
