@@ -113,5 +113,3 @@ function cellsOf({ world }: Subject, object: KubeObject): (readonly [string, str
     .filter((column) => Number(textAt(column, 'priority')) === 0 && textAt(column, 'type') !== 'date')
     .map((column) => [textAt(column, 'name'), textAt(object, textAt(column, 'jsonPath').slice(1))]);
 }
-
-/** @returns NaN without a time */
