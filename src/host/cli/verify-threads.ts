@@ -15,6 +15,7 @@ import { type Rehearsal, type RehearsalTrial, rehearse } from '../../lessons/ver
 import { runTrial, type Trial } from '../../lessons/verify/verify.ts';
 import { makeLazyFilesUsable } from '../../platform/lazy-files.ts';
 import { describeWith } from '../../sim/k8s/api/encoding/description-source.ts';
+import { offeredLines } from '../../ui/pictures/scene/offered-lines.ts';
 import { nodeFiles } from '../nodejs/files.ts';
 import { createJobQueue } from '../nodejs/job-queue.ts';
 
@@ -55,7 +56,9 @@ async function verifyHere(trial: AnyTrial): Promise<TrialResult> {
   if ('plan' in trial) return runIncidentTrial(trial, nodeFiles);
   if ('system' in trial) return runSystemTrial(trial, nodeFiles);
   if ('exercise' in trial) return { checks: await runExerciseTrial(trial, nodeFiles) };
-  return { checks: await ('task' in trial ? runTaskTrial(trial, nodeFiles) : runTrial(trial, nodeFiles)) };
+  return {
+    checks: await ('task' in trial ? runTaskTrial(trial, nodeFiles) : runTrial(trial, nodeFiles, offeredLines)),
+  };
 }
 
 function verifierIn(worker: Worker): Verifiers['verify'] {

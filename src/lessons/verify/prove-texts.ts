@@ -142,8 +142,13 @@ async function commandsRun(type: Typist, lesson: WrittenLesson, lang: Language):
 }
 
 /** A command of the texts must exist and be well-formed. It may fail: in a broken cluster that is often the point. */
-function commandCheck({ line: command, exitCode, output }: Typed, lang: Language): CheckResult {
-  const wrong = [2, 64, 126, 127].includes(exitCode) || (exitCode !== 0 && /unknown (flag|command)/.test(output));
+function commandCheck(typed: Typed, lang: Language): CheckResult {
+  const { line: command, output } = typed;
+  const wrong = isMalformed(typed);
   const detail = wrong ? `${command}: ${output.trim().split('\n')[0]}` : command;
   return { name: 'command in the text runs', lang, ok: !wrong, detail };
+}
+
+export function isMalformed({ exitCode, output }: Typed): boolean {
+  return [2, 64, 126, 127].includes(exitCode) || (exitCode !== 0 && /unknown (flag|command)/.test(output));
 }

@@ -8,6 +8,7 @@ import { type Work, withClusterSeed } from '../format/task/task.ts';
 import { restartRuling } from '../run/restart-watch.ts';
 import { afterText, requiredCommandsAt, scriptOf } from '../run/script/demonstration.ts';
 import type { Arrival } from './grader.ts';
+import { type OfferedLines, proveControls } from './prove-controls.ts';
 import { provePictures } from './prove-pictures.ts';
 import { proveProject } from './prove-project.ts';
 import { provePremises } from './prove-reading.ts';
@@ -60,10 +61,14 @@ export function proofOf({ id }: Pick<WrittenLesson, 'id'>, checks: readonly Chec
   return { id, ok: checks.every(({ ok }) => ok), checks };
 }
 
-/** @param files  see `bootedWorld` */
+/**
+ * @param files    see `bootedWorld`
+ * @param offered  without it, the lesson's controls are not checked
+ */
 export async function runTrial(
   { lesson, seed, withTexts, withLaws = false }: Trial,
   files?: Files,
+  offered?: OfferedLines,
 ): Promise<readonly Check[]> {
   const { project } = lesson;
   if (project)
@@ -79,6 +84,7 @@ export async function runTrial(
     results.push(...(await provePremises(lesson, again)));
     // A presenter always has the lesson's own seed.
     if (withTexts) results.push(...(await proveTalk(lesson, again)));
+    if (withTexts && offered) results.push(...(await proveControls(lesson, start, copyOf, offered)));
     const later = withTexts ? [...provePictures(lesson, start), ...(await proveSpellings(lesson, start, copyOf))] : [];
     // A pack that passed `verify` before it had these checks still does.
     return [...results, ...(lesson.isFromPack ? later.map(asWarning) : later)];

@@ -48,7 +48,7 @@ function hasMechanism({ cluster, state }: TerminalModel): boolean {
 /** @returns the controls of a lesson's list for which its scene has no room */
 export function listedLeftOut(model: TerminalModel, drawn: () => readonly Row[]): PictureControl[] {
   const controls =
-    model.policy.listsControls && model.state.hasMouse && !hasMechanism(model) ? offeredControls(model) : [];
+    model.state.hasMouse && !hasMechanism(model) ? offeredControls(model).filter(({ isListed }) => isListed) : [];
   const rows = controls.length > 0 ? drawn() : [];
   const keys = rows.flatMap(({ spots = [] }) =>
     spots.flatMap(({ click }) => (click.kind === 'touch' ? click.key : [])),

@@ -101,10 +101,7 @@ function drawingOf(scene: Scene, room: PaneSize, model: TerminalModel): readonly
     ? { width: Math.min(room.width, largestMechanism.width), height: Math.min(room.height, largestMechanism.height) }
     : room;
   const drawings = lastDrawings([scene, controls, traffic, theme], () => new Map());
-  const controlsGiveWay = model.policy.listsControls;
-  const rows =
-    drawings.get(`${width} ${height}`) ??
-    drawScene(scene, { width, height, theme, controls, controlsGiveWay, traffic });
+  const rows = drawings.get(`${width} ${height}`) ?? drawScene(scene, { width, height, theme, controls, traffic });
   drawings.set(`${width} ${height}`, rows);
   return rows;
 }

@@ -14,6 +14,8 @@ interface Placed {
   readonly at: string;
   /** A word or two that name it in a row of controls. */
   readonly name: string;
+  /** A lesson has listed it. It gives way to the picture, and stands below it where that has no room for it. */
+  readonly isListed?: boolean;
 }
 
 export interface Switch extends Placed, Touch {

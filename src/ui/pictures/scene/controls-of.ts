@@ -21,7 +21,8 @@ export function controlsOf(subject: Subject, scene: Scene): readonly PictureCont
   if (!listed) return ownControlsOf(subject, scene);
   if (listed.length === 0) return [];
   const buttons = isOfCluster(scene) ? thingsOnce(scene).flatMap((thing) => buttonsOn(thing, listed, subject)) : [];
-  return [...buttons, ...ownControlsOf(subject, scene).filter((control) => isListed(control, listed, subject.world))];
+  const own = ownControlsOf(subject, scene).filter((control) => isListed(control, listed, subject.world));
+  return [...buttons, ...own].map((control) => ({ ...control, isListed: true }));
 }
 
 function ownControlsOf(subject: Subject, scene: Scene): readonly PictureControl[] {

@@ -25,8 +25,8 @@ export interface Policy {
   readonly hasScene: boolean;
   /** The scene can be touched, which runs commands. Elsewhere the learner must type them. */
   readonly hasControls: boolean;
-  /** The lesson has chosen its controls. So they give way to the picture, and stand below it where it has no room for them. */
-  readonly listsControls: boolean;
+  /** For which tasks a command can be composed by tapping. With `everyTask`, a task that cannot says that it needs a keyboard. */
+  readonly composes: 'everyTask' | 'never' | 'unlessSecret';
   /** The scene is empty until the task is solved. */
   readonly withholdsScene: boolean;
   /** If the lesson names no picture, one is guessed from its goals. Otherwise the scene shows what the learner has made. */
@@ -91,7 +91,7 @@ const lesson: Policy = {
   canNavigate: true,
   hasScene: true,
   hasControls: false,
-  listsControls: false,
+  composes: 'never',
   withholdsScene: false,
   guessesPicture: true,
   isPictureFirst: false,
@@ -170,14 +170,12 @@ const projectOfManifests: Policy = {
 /** The script has done the tasks before a linked step, so nothing counts as progress. */
 export const AT_LINKED_STEP = {
   hasControls: true,
+  composes: 'unlessSecret',
   isSaved: false,
   recordsProgress: false,
   ratesSkills: false,
   isVisit: true,
 } satisfies Partial<Policy>;
-
-/** For a lesson that has the field `controls`. */
-export const WITH_LISTED_CONTROLS = { hasControls: true, listsControls: true } satisfies Partial<Policy>;
 
 /** A talk breaks things on purpose, and returns to its script by itself. */
 export const DURING_TALK = {
@@ -192,7 +190,14 @@ export const DURING_TALK = {
 export const POLICIES = {
   lesson: { ...lesson, beginnerWords },
   /** The first lesson of a chapter, which explains a mechanism. */
-  opener: { ...lesson, beginnerWords, hasControls: true, isPictureFirst: true, endsWithOneMessage: true },
+  opener: {
+    ...lesson,
+    beginnerWords,
+    hasControls: true,
+    composes: 'unlessSecret',
+    isPictureFirst: true,
+    endsWithOneMessage: true,
+  },
   /** A user's own Markdown file or shell script. It has no task, and a step may have neither a heading nor a comment. */
   demo: { ...lesson, beginnerWords, chainsCommands: true, titlesSlides: true },
   /** An incident cannot be undone. */

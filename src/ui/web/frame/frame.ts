@@ -146,6 +146,8 @@ export interface Work {
   readonly goals?: readonly Goal[];
   /** Success, or why a fix does not count. */
   readonly verdicts?: readonly Verdict[];
+  /** The open task cannot be solved by tapping. */
+  readonly needsKeyboard?: boolean;
   readonly buttons: readonly Button[];
   readonly isZoomed?: boolean;
   /** The lesson teaches with its picture, so the shell is small. */

@@ -46,6 +46,7 @@ export function workOf(model: PageModel, screen: Work['screen']): Work {
     ...task,
     question: task?.question ? { ...task.question, text: withTerms(task.question.text, terms) } : choicesOf(model),
     changes: changesOf(lesson, text.lesson.changeLog),
+    needsKeyboard: lesson?.needsKeyboard === true && model.step === 'task',
     buttons: [...otherButtons(model), ...mainButton(model)],
     isZoomed: state.isZoomed && !state.isSlowly,
     isPictureFirst: model.policy.isPictureFirst,

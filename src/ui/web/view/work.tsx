@@ -119,7 +119,7 @@ function scrollToEndOf(part: Element, text: Element): void {
 }
 
 const Step = memo(function Step({
-  work: { changes = [], goals = [], hasNewOutput, id, isPictureFirst, question, text, verdicts = [] },
+  work: { changes = [], goals = [], hasNewOutput, id, isPictureFirst, needsKeyboard, question, text, verdicts = [] },
 }: {
   readonly work: Work;
 }) {
@@ -195,6 +195,7 @@ const Step = memo(function Step({
             ))}
           </ul>
         )}
+        {needsKeyboard && <p className="needs-keyboard">{words.needsKeyboard}</p>}
         <div role="status">
           {verdicts.map((verdict, index) => (
             <VerdictView key={index} {...verdict} />

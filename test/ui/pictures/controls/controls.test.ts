@@ -51,6 +51,12 @@ test.each([
   ['an opener', modelOf(), true, true],
   ['another lesson', modelOf({ policy: POLICIES.lesson }), false, false],
   ['a secret task', modelOf({ lesson: { isSecret: true } }), false, false],
+  [
+    'a secret task of the first steps',
+    modelOf({ policy: { ...POLICIES.lesson, composes: 'everyTask' }, lesson: { isSecret: true } }),
+    false,
+    true,
+  ],
   ['the past', modelOf({}, { lookingAtUs: 0 }), false, true],
   ['the sandbox', modelOf({ policy: POLICIES.sandbox, lesson: undefined }), true, false],
   ['a talk', modelOf({ policy: POLICIES.talk }), true, false],

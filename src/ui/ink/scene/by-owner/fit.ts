@@ -35,8 +35,8 @@ const tallFrom = 18;
  * @returns            undefined if no box fits
  */
 export function layoutOf(scene: ByOwnerScene, room: SceneRoom, extraHeight: number): Layout | undefined {
-  const { controls = [], controlsGiveWay } = room;
-  if (!controlsGiveWay || controls.length === 0) return richestLayout(scene, room, extraHeight);
+  const { controls = [] } = room;
+  if (!controls[0]?.isListed) return richestLayout(scene, room, extraHeight);
   const bare = richestLayout(scene, { ...room, controls: [] }, extraHeight);
   if (!bare) return undefined;
   for (const some of everFewer(controls)) {

@@ -9,8 +9,6 @@ export interface SceneRoom extends PaneSize {
   /** Large print, for a projector. */
   readonly isLarge?: boolean | undefined;
   readonly controls?: readonly PictureControl[] | undefined;
-  /** The controls are left out if they would cost the picture a detail. */
-  readonly controlsGiveWay?: boolean | undefined;
   /** Without it nothing travels. */
   readonly traffic?: TrafficView | undefined;
 }

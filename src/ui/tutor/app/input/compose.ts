@@ -6,7 +6,10 @@ import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
 import type { ViewModel } from '../views/view-model.ts';
 
 export function canCompose({ lesson, policy }: ViewModel): boolean {
-  return policy.hasControls && !policy.listsControls && !policy.isScripted && lesson !== undefined && !lesson.isSecret;
+  return (
+    lesson !== undefined &&
+    (policy.composes === 'everyTask' || (policy.composes === 'unlessSecret' && !lesson.isSecret))
+  );
 }
 
 /** Elsewhere the command only goes to the prompt, with its placeholders. */

@@ -1,9 +1,9 @@
 /** The mode of an open lesson: what is played, and under which policy. It is chosen once, when the lesson opens. */
 
 import { listsControls } from '../../../../lessons/format/lesson/controls.ts';
-import { OPENERS } from '../../../../lessons/format/lesson/course.ts';
+import { isFirstStep, OPENERS } from '../../../../lessons/format/lesson/course.ts';
 import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
-import { AT_LINKED_STEP, DURING_TALK, POLICIES, type Policy, WITH_LISTED_CONTROLS } from '../../core/policy.ts';
+import { AT_LINKED_STEP, DURING_TALK, POLICIES, type Policy } from '../../core/policy.ts';
 
 /** In the view, a mode that builds on the lesson extends it by its own data: see `ProjectMode` and `SeriesMode`. */
 export interface Mode {
@@ -27,14 +27,15 @@ interface Opening {
 /** A link and a talk change the policy, but not what is played. */
 export function chooseMode(lesson: Lesson, { given, isAtLinkedStep, isTalk }: Opening): Mode {
   const kind = given?.kind ?? kindOf(lesson);
-  const own =
-    given?.policy ?? (listsControls(lesson) ? { ...POLICIES[kind], ...WITH_LISTED_CONTROLS } : POLICIES[kind]);
-  if (isAtLinkedStep) return { kind, policy: { ...own, ...AT_LINKED_STEP } };
+  const usual = POLICIES[kind];
+  const composing = !given && isFirstStep(lesson) ? ({ composes: 'everyTask' } as const) : {};
+  const own = given?.policy ?? { ...usual, ...composing, hasControls: usual.hasControls || listsControls(lesson) };
+  if (isAtLinkedStep) return { kind, policy: { ...own, ...AT_LINKED_STEP, ...composing } };
   if (!isTalk) return { kind, policy: own };
   // An exercise or an incident cannot be presented, so the speaker plays it as a learner does.
   if (kind === 'exercise' || kind === 'incident') return { kind, policy: { ...own, ...DURING_TALK } };
-  const { chainsCommands, isPictureFirst, listsControls: isListed, titlesSlides } = own;
-  return { kind, policy: { ...POLICIES.talk, chainsCommands, isPictureFirst, listsControls: isListed, titlesSlides } };
+  const { chainsCommands, isPictureFirst, titlesSlides } = own;
+  return { kind, policy: { ...POLICIES.talk, chainsCommands, isPictureFirst, titlesSlides } };
 }
 
 function kindOf({ demo, id, review, texts }: Lesson): Mode['kind'] {

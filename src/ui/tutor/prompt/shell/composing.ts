@@ -27,17 +27,23 @@ export interface Sources {
 const mostAlternatives = 10;
 const mostChoices = 60;
 const digits = [...'0123456789'];
-const computed = '$COMPUTED';
+/** Stands for a word that the learner must find out. */
+export const computed = '$COMPUTED';
 
 /** The debrief is left out, because its commands are about real clusters. */
 export function commandsOfLesson({ steps, texts }: Lesson, language: Language): string[] {
   const { hints, steps: stepTexts } = texts[language];
   const markdown = [...steps.slice(0, -1).map(({ id }) => stepTexts[id] ?? ''), ...Object.values(hints)];
-  const inProse = markdown.flatMap((text) =>
-    [...withoutCommands(text).matchAll(/`([^`\n]+)`/g)].map(([, code = '']) => code).filter(isCommand),
-  );
   const fixes = steps.flatMap(({ decoys = [], solution = [] }) => [...solution, ...decoys.flat()]);
-  return [...markdown.flatMap(commandsIn), ...inProse, ...fixes];
+  return [...markdown.flatMap(commandsOfText), ...fixes];
+}
+
+/** Also those in a sentence, and the examples in a block of plain text. */
+export function commandsOfText(markdown: string): string[] {
+  const prose = withoutCommands(markdown);
+  const spans = [...prose.matchAll(/`([^`\n]+)`/g)].map(([, code = '']) => code);
+  const examples = [...prose.matchAll(/^```text\n(.*?)^```/gms)].flatMap(([, block = '']) => block.split('\n'));
+  return [...commandsIn(markdown), ...[...spans, ...examples].filter(isCommand)];
 }
 
 /** @returns the line at which composing goes on after a tap on this command */
@@ -56,11 +62,14 @@ export function withoutLastWord(line: string): string {
 
 export function choicesAfter(line: string, { commands, completions, lastOutput }: Sources): string[] {
   const typed = wordsOf(commandsOf(line).at(-1)?.words ?? []);
-  const forms = formsLike(typed, commands.flatMap(formsOf));
-  const next = forms.flatMap((form) => form[typed.length] ?? []);
+  const all = commands.flatMap(formsOf);
+  const forms = formsLike(typed, all);
+  // A flag or a key has the values that it has in any command.
+  const values = line.endsWith('=') ? all.flatMap((form) => form.filter((_, at) => form[at - 1] === typed.at(-1))) : [];
+  const next = [...forms.flatMap((form) => form[typed.length] ?? []), ...values];
   const literal = next.filter((word) => !isOpen(word));
   const hasOpenWord = literal.length < next.length;
-  if (literal.some((word) => digits.includes(word)) && line.endsWith('=')) return sorted([...digits, ...literal]);
+  if (literal.some((word) => digits.includes(word))) return sorted([...digits, ...literal]);
   // The shell completes on the laptop, also after `ssh MACHINE`.
   const local = typed[0] === 'ssh' && typed.length > 1 ? [] : completions;
   if (forms.length === 0) return sorted(local);
@@ -75,8 +84,8 @@ function sorted(words: readonly string[]): string[] {
 }
 
 /** The learner must find this word out. */
-function isOpen(word: string): boolean {
-  return word.startsWith('$') || isPlaceholder(word);
+export function isOpen(word: string): boolean {
+  return word.startsWith('$') || word === 'N' || isPlaceholder(word);
 }
 
 /** A flag's value is a word of its own: `--replicas=` and `3`. */
@@ -85,7 +94,7 @@ function wordsOf(words: readonly string[]): string[] {
 }
 
 /** @returns the words of each command in the line, without those that only filter its output */
-function formsOf(line: string): string[][] {
+export function formsOf(line: string): string[][] {
   const plain = line.replace(/\$\([^)]*\)/g, () => computed).replace(/^(ssh \S+) '([^']*)'$/, '$1 $2');
   return commandsOf(plain)
     .filter(({ before, words }) => isCommand(words.join(' ')) && !before.trimEnd().endsWith('|'))
@@ -98,8 +107,12 @@ function withNamespaceLast(words: readonly string[]): readonly string[] {
 
 /** @returns the forms that begin with these words; else those that differ in one operand, such as the machine or the object's name */
 function formsLike(typed: readonly string[], forms: readonly string[][]): string[][] {
+  const isValue = (form: readonly string[], index: number) =>
+    form[index - 1]?.endsWith('=') && form[index - 1] === typed[index - 1];
   const differences = (form: readonly string[]) =>
-    typed.flatMap((word, index) => (word === form[index] || isOpen(form[index] ?? '') ? [] : index));
+    typed.flatMap((word, index) =>
+      word === form[index] || isOpen(form[index] ?? '') || isValue(form, index) ? [] : index,
+    );
   const firstOperand = typed[0] === 'ssh' ? 1 : 2;
   const isNear = (form: readonly string[]) => {
     const [index = 0, ...others] = differences(form);

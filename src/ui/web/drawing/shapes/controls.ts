@@ -41,15 +41,22 @@ export function buttonsPiece({ controls }: Context, thing: Thing, most: number):
   );
 }
 
-/** The labelled buttons that have no place in the picture, such as those of pods that are only counted. */
+/** The controls of a lesson's list that have no place in the picture, such as those of pods that are only counted. */
 export function buttonsLeftOut({ controls }: Context, { shapes }: Piece, most: number): Piece {
   const drawn = shapes.flatMap(({ buttons = [] }) =>
     buttons.flatMap(({ action }) => (action?.kind === 'touch' ? action.key : [])),
   );
-  const left = controlsLeftOut(controls, drawn).flatMap((each) =>
-    each.kind === 'send' ? labelled(each, nameAway(each)) : [],
-  );
+  const left = controlsLeftOut(
+    controls.filter(({ isListed }) => isListed),
+    drawn,
+  ).map(awayPiece);
   return loose('buttons', flow(left, most, buttonGaps));
+}
+
+/** Away from its thing, a control has the thing's name beside it. */
+function awayPiece(control: PictureControl): Piece {
+  if (control.kind === 'send') return labelled(control, nameAway(control));
+  return row([text(control.name, 'code', { looks: 'strong' }), controlPiece(control)], 6);
 }
 
 function labelled(control: Press, name: string): Piece {

@@ -31,8 +31,11 @@ test('an exercise that is an incident has the policy of its series', () => {
 test.each([
   [opener, { isAtLinkedStep: true }, { isVisit: true, isSaved: false, isPictureFirst: true }],
   [demo, { isAtLinkedStep: true }, { isVisit: true, hasControls: true, chainsCommands: true }],
-  [{ controls: [] }, {}, { hasControls: true, listsControls: true, isSaved: true }],
-  [{ steps: [{ controls: [] }] }, { isAtLinkedStep: true }, { listsControls: true, isVisit: true }],
+  [{ controls: [] }, {}, { hasControls: true, composes: 'never', isSaved: true }],
+  [{ steps: [{ controls: [] }] }, {}, { hasControls: true }],
+  [{ id: 'first-pod' }, {}, { hasControls: false, composes: 'everyTask' }],
+  [{ id: 'first-pod' }, { isAtLinkedStep: true }, { composes: 'everyTask', isVisit: true }],
+  [{ id: 'first-pod', isFromPack: true }, {}, { composes: 'never' }],
   [{ controls: [] }, { given }, { hasControls: false }],
   [opener, { isTalk: true }, { isScripted: true, isPictureFirst: true, titlesSlides: false }],
   [demo, { isTalk: true }, { isScripted: true, chainsCommands: true, titlesSlides: true }],

@@ -79,7 +79,7 @@ test.each([
   expect([startOf(command), withoutLastWord(start)]).toEqual([start, back]);
 });
 
-test('only an opener offers choices, and a line that was begun with them counts as offered', async () => {
+test('an opener offers choices and a later lesson does not, and a line that was begun with them counts as offered', async () => {
   const noteOffer = vi.fn();
   const app = await openStep({ ...fakeLesson, ...inMode('opener'), isSecret: false });
   const { run, shell } = app.tutor;

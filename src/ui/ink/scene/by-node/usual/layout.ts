@@ -53,8 +53,7 @@ type Pieces = ReturnType<typeof piecesOf>;
 /** Measuring costs more than drawing, and the same scene is drawn at several heights and while a message travels. */
 const measured = new WeakMap<ByNodeScene, Pieces>();
 
-export function drawUsual(scene: ByNodeScene, room: SceneRoom): Row[] {
-  const { controls, controlsGiveWay, height, theme, traffic, width } = room;
+export function drawUsual(scene: ByNodeScene, { controls, height, theme, traffic, width }: SceneRoom): Row[] {
   const brush = { scene, level: plainLevel, controls: controls ?? [], words: wordsIn[scene.language] };
   const inFewRows = () => inRows(brush, width, height).map((row) => paintPhrase(row, theme));
   if (height < 1 || scene.nodes.length === 0) return [];
@@ -63,7 +62,7 @@ export function drawUsual(scene: ByNodeScene, room: SceneRoom): Row[] {
   const pieces =
     known?.room.width === width && known.room.controls === controls
       ? known
-      : (controlsGiveWay ? piecesWithAllDetails : piecesOf)(brush, { controls, width });
+      : (controls?.[0]?.isListed ? piecesWithAllDetails : piecesOf)(brush, { controls, width });
   measured.set(scene, pieces);
   if (!scene.isClosed && !pieces.pills) return inFewRows();
   const rows = planOf(pieces, height);

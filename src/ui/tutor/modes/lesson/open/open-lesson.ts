@@ -15,9 +15,11 @@ import { componentOf } from '../../../../pictures/scene/component-of.ts';
 import type { ClusterProvider } from '../../../live-cluster/cluster-provider.ts';
 import type { WorldProvider } from '../../../live-cluster/provider.ts';
 import { commandsOfLesson } from '../../../prompt/shell/composing.ts';
+import { commandsOfTask } from '../../../prompt/shell/task-words.ts';
 import type { OpenedLesson } from '../../../saving/clusters/saved-lesson.ts';
 import { progressOf } from '../../../saving/progress/progress-recorder.ts';
 import { chooseMode, type Mode } from '../mode.ts';
+import { taskOf } from '../view/lesson-view.ts';
 import type { LessonView } from '../view/step-view.ts';
 import { GoalPredictor } from '../watchers/goal-predictor.ts';
 import { type LessonWatchers, watchRun } from '../watchers/lesson-watchers.ts';
@@ -208,9 +210,12 @@ export class OpenLesson {
     this.#records.noticeHelp();
   }
 
-  /** The commands of all steps, with solutions and wrong fixes, from which the learner may compose a line. */
+  /** The commands, with solutions and wrong fixes, from which the learner may compose a line. */
   commands(language: Language): readonly string[] {
-    return commandsOfLesson(this.#run.lesson, language);
+    const { lesson, state } = this.#run;
+    if (this.#mode.policy.composes !== 'everyTask') return commandsOfLesson(lesson, language);
+    const { isSecret } = taskOf(this.#run, state.farthest);
+    return commandsOfTask({ lesson, stepIndex: state.stepIndex, language, isSecret });
   }
 
   /** Call before the shell runs a line that the learner has not written, such as that of a picture's control. */

@@ -3,6 +3,8 @@
 import type { LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
 import type { RunState } from '../../../../../lessons/run/run-state.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
+import { memoizeLast } from '../../../../../sim/lib/memoize-last.ts';
+import { needsKeyboard } from '../../../prompt/shell/task-words.ts';
 import type { Mode } from '../mode.ts';
 import { framed } from '../view/lesson-frame.ts';
 import { viewOf, withoutAnswers } from '../view/lesson-view.ts';
@@ -32,14 +34,20 @@ export interface ViewFacts extends Omit<PlayFacts, 'hasBegun'> {
   readonly ending: string;
 }
 
+const lastNeed = memoizeLast<boolean>();
+
 export function wholeViewOf(facts: ViewFacts): LessonView {
   const { extension, holdsClock, language, mode, newTerms = [], run, state, warning } = facts;
   const ofRun = viewOf(run, state.farthest, language, facts.fitted);
   const isChained = mode.policy.chainsCommands && !ofRun.ranBefore?.length;
+  const place = { lesson: run.lesson, stepIndex: ofRun.stepIndex, language, isSecret: ofRun.isSecret === true };
   const step = {
     ...(facts.isFollowing ? withoutAnswers(ofRun) : ofRun),
     ...(holdsClock && { holdsClock }),
     ...(isChained && { ranBefore: commandsRunAt(run, facts.typedEarlier) }),
+    ...(mode.policy.composes === 'everyTask' && {
+      needsKeyboard: lastNeed([run.lesson, place.stepIndex, language, place.isSecret], () => needsKeyboard(place)),
+    }),
     newTerms,
   };
   const { text, ...rest } = framed(step, run, language, facts.showsMore, facts.ending, mode.policy);

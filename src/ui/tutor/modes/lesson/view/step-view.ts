@@ -90,6 +90,8 @@ export interface LessonView extends StepView {
   readonly showsMore?: boolean;
   /** The finished lesson shows only its last text and its picture. */
   readonly hasOneMessage?: boolean;
+  /** The solution of the step's task cannot be composed by tapping. */
+  readonly needsKeyboard?: boolean;
   /** On the big screen, the text before its question has a slide of its own. */
   readonly hasExplanation?: boolean;
   /** The big screen keeps this text until a replay has shown the step's result. */
