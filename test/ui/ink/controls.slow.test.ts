@@ -1,10 +1,15 @@
 /** A click on a picture's control runs a real command, in the places that offer controls. */
 
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { buttonsOf, stepOf } from '../../../src/ui/pictures/controls/control.ts';
 import { touch } from '../../../src/ui/tutor/app/input/touch.ts';
 import type { TutorOpening } from '../../../src/ui/tutor/app/set-up.ts';
 import { offeredControls } from '../../../src/ui/tutor/app/views/offered-controls.ts';
+import { bareLesson } from '../../lessons/verify/bare-lesson.ts';
+import { verifyLesson } from '../../lessons/verify/verify-lesson.ts';
 import { VARIATION } from '../../support/sweep.ts';
 import { booted } from '../pictures/close-ups/watched-cluster.ts';
 import { activityOf } from '../tutor/modes/talk/talk-activity.ts';
@@ -99,6 +104,66 @@ test('a lesson that is no opener has no controls, and ignores a touch', async ()
   expect(offeredControls(screen.tutor.model())).toEqual([]);
   touch(screen.tutor, button!.key, screen.tutor);
   expect(screen.tutor.shell?.terminal.lastOutput).toBeUndefined();
+});
+
+const web = `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: web }
+spec:
+  replicas: 3
+  selector: { matchLabels: { app: web } }
+  template: { metadata: { labels: { app: web } }, spec: { containers: [{ name: web, image: nginx }] } }`;
+const button = (at: string, en: string, run: string) => ({ at, en, es: en, run });
+
+function lessonWith(controls: readonly unknown[]) {
+  const fields = {
+    world: { cluster: 'small', settle: '20s', manifests: ['web.yaml'] },
+    picture: ['deployment/web'],
+    controls,
+    steps: [{ id: 'play' }, { id: 'fix', controls: [], goals: ['done'] }],
+    goals: { done: { exists: 'configmap/done' } },
+    solutions: [['kubectl create configmap done']],
+  };
+  return bareLesson(fields, {}, { 'web.yaml': web });
+}
+
+test("a pack's lesson offers exactly its controls, on their things or else below the picture", async () => {
+  const { files } = lessonWith([
+    button('deploy/web', 'Two', 'kubectl scale deployment web --replicas=2'),
+    button('pods/app=web', 'Say its own-very-long-name-in-the-shell', 'echo I am $POD'),
+    button('service/none', 'Nowhere', 'true'),
+  ]);
+  const pack = mkdtempSync(join(tmpdir(), 'k8sd-controls-'));
+  onTestFinished(() => rmSync(pack, { recursive: true }));
+  mkdirSync(join(pack, 'mine'));
+  for (const name of ['lesson.yaml', 'en.md', 'web.yaml'])
+    writeFileSync(join(pack, 'mine', name), files.read(`/pack/${name}`) ?? '');
+  const screen = await openTutor(5, 'en', { lessonId: 'mine' }, {}, {}, [pack]);
+  onTestFinished(screen.close);
+  await screen.sees(/╰ Deployment web.*\[Two\]/);
+  expect(screen.screen()).not.toMatch(/Nowhere|\[\+\]|×/);
+  screen.click('[Say its');
+  await screen.sees(/^ ?I am web-\w+-\w{5}/m);
+  screen.click('[Two]');
+  await screen.sees('deployment.apps/web scaled');
+  await screen.run('next');
+  expect(offeredControls(screen.tutor.model())).toEqual([]);
+});
+
+test('verify finds a control without a place, and one with a malformed command', async () => {
+  const { lesson } = lessonWith([
+    'deployment/web',
+    'node/node-1',
+    button('pods/app=web', 'Log', 'kubectl logs $POD'),
+    button('deployment/web', 'Typo', 'kubectl scale deployment web --replica=2'),
+  ]);
+  const { checks } = await verifyLesson(lesson);
+  expect(checks.filter(({ name }) => name.startsWith('control')).map(({ name, ok }) => [name, ok])).toEqual([
+    ['controls of deployment/web', true],
+    ['control Log at pods/app=web', true],
+    ['control Typo at deployment/web', false],
+    ['controls of node/node-1', false],
+  ]);
 });
 
 test('a touch in a demo opens the shell, and the next key returns to the script', async () => {

@@ -11,7 +11,11 @@ const button = { at: 'pods/app=web', en: 'Hang', es: 'Colgar', run: 'kubectl exe
 const lessonWith = (fields: object) => bareLesson({ steps: [{ id: 'a' }], solutions: [['true']], ...fields }).lesson;
 const steps = [{ id: 'a' }, { id: 'b', controls: [button] }, { id: 'c' }, { id: 'd', controls: [] }, { id: 'e' }];
 const placesIn = (lesson: ReturnType<typeof lessonWith>) =>
-  lesson.steps.map((_, index) => controlsOfStep(lesson, index)?.map(({ at }) => at).join());
+  lesson.steps.map((_, index) =>
+    controlsOfStep(lesson, index)
+      ?.map(({ at }) => at)
+      .join(),
+  );
 
 test("a step's list replaces the one before it, also in a short version without that step", () => {
   const lesson = lessonWith({ controls: ['pod/db'], steps, short: { minutes: 1, steps: ['c', 'e'] } });
@@ -37,6 +41,8 @@ test('only $POD is the name of the pod', () => {
 });
 
 test('the last task of each lesson of the first steps has no control', () => {
-  const withControls = lessons.filter(isFirstStep).filter((lesson) => controlsOfStep(lesson, lastTask(lesson).step)?.length);
+  const withControls = lessons
+    .filter(isFirstStep)
+    .filter((lesson) => controlsOfStep(lesson, lastTask(lesson).step)?.length);
   expect(withControls.map(({ id }) => id)).toEqual([]);
 });

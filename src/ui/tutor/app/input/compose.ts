@@ -1,4 +1,4 @@
-/** Where a picture has no control for a task, the learner can compose the command by tapping. Like a control, that proves no skill. */
+/** In the first steps and in an opener, the learner can compose a command by tapping. Like a control, that proves no skill. */
 
 import type { LessonRun } from '../../modes/lesson/open/open-lesson.ts';
 import { startOf } from '../../prompt/shell/composing.ts';

@@ -66,7 +66,9 @@ function givenIn(text: string): (word: string) => boolean {
   const namesIn = (words: string) => words.toLowerCase().match(/[\p{L}\d]+(?:[._-]+[\p{L}\d]+)*/gu) ?? [];
   const known = new Set(namesIn(text));
   return (word) =>
-    isQuoted(word) ? text.includes(word) : namesIn(word.replace(/^--[\w-]+=|^(deployment|pod|service)\//, '')).every((name) => known.has(name));
+    isQuoted(word)
+      ? text.includes(word)
+      : namesIn(word.replace(/^--[\w-]+=|^(deployment|pod|service)\//, '')).every((name) => known.has(name));
 }
 
 function isQuoted(word: string): boolean {

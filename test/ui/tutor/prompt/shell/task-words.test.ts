@@ -38,7 +38,10 @@ test('taps lead to the first solution of every task of the first steps, or the t
       .flatMap((line) => line.replace(/ \| .*/, '').split(/ *(?:&&|;) +/))
       .filter((line) => !line.startsWith('sleep'))
       .map((line) => line.replace(/^kubectl (-n \S+) (.*)/, 'kubectl $2 $1'));
-    expect(wanted.map((line) => tapped(line, place)), name).toEqual(wanted);
+    expect(
+      wanted.map((line) => tapped(line, place)),
+      name,
+    ).toEqual(wanted);
     expect(choicesAt(place, `${wanted[0]?.split(' ')[0]} `).length, `${name}: the verb is a choice`).toBeGreaterThan(1);
   }
   expect(byTaps.length).toBeGreaterThan(tasks.length / 3);
