@@ -131,6 +131,7 @@ test("a pack's lesson offers exactly its controls, on their things or else below
   const { files } = lessonWith([
     button('deploy/web', 'Two', 'kubectl scale deployment web --replicas=2'),
     button('pods/app=web', 'Say its own-very-long-name-in-the-shell', 'echo I am $POD'),
+    button('pods/app=web', 'Do nothing-with-a-long-label-too', 'true'),
     button('service/none', 'Nowhere', 'true'),
   ]);
   const pack = mkdtempSync(join(tmpdir(), 'k8sd-controls-'));
@@ -141,7 +142,8 @@ test("a pack's lesson offers exactly its controls, on their things or else below
   const screen = await openTutor(5, 'en', { lessonId: 'mine' }, {}, {}, [pack]);
   onTestFinished(screen.close);
   await screen.sees(/╰ Deployment web.*\[Two\]/);
-  expect(screen.screen()).not.toMatch(/Nowhere|\[\+\]|×/);
+  expect(screen.screen()).not.toMatch(/Nowhere|\[\+\]| ×/);
+  expect(screen.screen()).toMatch(/── \[Say its \S+ \w{5}\]/);
   screen.click('[Say its');
   await screen.sees(/^ ?I am web-\w+-\w{5}/m);
   screen.click('[Two]');
