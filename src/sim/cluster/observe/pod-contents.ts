@@ -1,4 +1,4 @@
-/** What the containers of a pod really hold: the values that they have got from ConfigMaps and Secrets, and their files. */
+/** What the containers of a pod really hold: the values that they have got from ConfigMaps and Secrets, their files, and their CPU and memory. */
 
 import { claimNameOf } from '../../k8s/api/pods/pod-claims.ts';
 import type { Container, KubeObject, Pod, Volume } from '../../k8s/api/types.ts';
@@ -60,6 +60,18 @@ export function liveContainersOf(state: KernelState, pod: Pod): LiveContainer[] 
     const process = own && state.processes.get(own.process);
     return host && own && process ? { id: own.id, pod, spec, host, process } : [];
   });
+}
+
+/** What the containers of these pods use now, in millicores and bytes. The CPU is their steady use, without that of single requests. */
+export function usageOf(state: KernelState, pods: readonly Pod[]): Record<'cpu' | 'memory', number> {
+  const containers = pods.flatMap((pod) => runningContainersOf(state, pod));
+  const processes = containers
+    .flatMap(({ process }) => [process, ...(state.processes.get(process)?.cpu.joined ?? [])])
+    .flatMap((id) => state.processes.get(id) ?? []);
+  return {
+    cpu: processes.reduce((sum, { cpu }) => sum + cpu.idleMillis + 1_000 * cpu.gets, 0),
+    memory: containers.reduce((sum, { memoryBytes }) => sum + memoryBytes, 0),
+  };
 }
 
 export function valuesHeldBy(state: KernelState, container: LiveContainer): HeldValue[] {

@@ -61,7 +61,7 @@ export interface Thing extends State {
  *  | `node` | | `node-1` | |
  *  | `probe` | `readiness` | `GET /ready` | its last result |
  *  | `remark` | | | a short sentence, such as `next run in 40 s` |
- *  | `resource` | `memory` | `180Mi of 256Mi` | `used`, `reserved` |
+ *  | `resource` | `requests`, `uses`; of a node `cpu` | `100m CPU, 64Mi`, `180Mi, limit 256Mi`; `3.2 of 4` | `reserved, 0.1 used` |
  *  | `rule` | `cafe.example/menu`, `get, list`, `app=web` | `menu`, `pods`, `80` | |
  *  | `value` | `SPECIAL` | `brownie`; empty for a Secret | `copied at its start` |
  */
@@ -89,6 +89,10 @@ export interface Detail {
   readonly health?: Health | undefined;
   /** The filled part of a gauge, 0…1. */
   readonly share?: number | undefined;
+  /** If `share` is only reserved, the part of the same gauge that is in use, 0…1. */
+  readonly usedShare?: number | undefined;
+  /** It has a value that is never drawn. Dots stand in its place. */
+  readonly isMasked?: boolean | undefined;
 }
 
 /** A version of a workload's pods. */

@@ -19,3 +19,6 @@ export function signOfNote({ health, moment }: Note): string {
   if (moment === 'mended') return '✓';
   return moment === 'fact' || moment === 'beat' ? '' : glyphs[health];
 }
+
+/** Stands for a value that is never drawn, whatever its length. */
+export const mask = '••••';

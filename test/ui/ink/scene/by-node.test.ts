@@ -113,6 +113,17 @@ test('a node shows what is reserved on it, also in the fewest rows', () => {
   for (const height of [1, 4, 8]) expect(drawn(scene, height)).toContain('3.1 of 4');
 });
 
+test('the gauge of a node tells what is used from what is only reserved', () => {
+  const load = detail('resource', 'cpu', '2 of 4', { share: 0.5, usedShare: 0.1 });
+  const scene = machines({ nodes: [node('node-1', [], { details: [load] })], askedDetails: ['resource'] });
+  expect(drawn(scene, 8)).toMatch(/ █{2}▒{9}░{11} 2 of 4/);
+});
+
+test('a value that is never drawn has dots in its place', () => {
+  const secret = thing('setting', 'Secret', 'db', [detail('value', 'password', '', { isMasked: true })]);
+  expect(drawn(machines({ objects: [secret], askedDetails: ['value'] }), 12)).toContain('password=••••');
+});
+
 test('a cause is in sight at every height', () => {
   const scene = { ...staleRule(), notes: [cause('node-2/kubelet', 'its certificate has expired')] };
   for (let height = 1; height <= 20; height++)

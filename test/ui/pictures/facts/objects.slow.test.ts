@@ -84,10 +84,10 @@ test('a value is in its ConfigMap, and in each pod as its container has it', asy
   expect(inPod('own', 'value')).toEqual([]);
   await type(`kubectl patch configmap today -p '{"data":{"SPECIAL":"brownie"}}'`);
   expect(line(today)).toBe('today: a pod has an old value; SPECIAL=brownie');
-  expect(inPod('env', 'value')).toEqual(['A_SPECIAL=cake (copied at its start)']);
-  expect(inPod('file', 'value')).toEqual(['/day/SPECIAL=cake (not updated yet)', '/one=cake (copied at its start)']);
+  expect(inPod('env', 'value')).toEqual(['A_SPECIAL=cake (old copy)']);
+  expect(inPod('file', 'value')).toEqual(['/day/SPECIAL=cake (not updated yet)', '/one=cake (old copy)']);
   world.advance(120 * SECOND);
-  expect(inPod('file', 'value')).toEqual(['/one=cake (copied at its start)', '/day/SPECIAL=brownie']);
+  expect(inPod('file', 'value')).toEqual(['/one=cake (old copy)', '/day/SPECIAL=brownie']);
   expect(links([today])).toEqual(['today warning env', 'today warning file']);
   expect(usesOf(subject(), 'pod/default/env')).toEqual({ settings: [today], claims: [] });
 
@@ -121,7 +121,7 @@ test('a Secret has only keys, and a link only to a pod that has its values', asy
   const drawn = () => JSON.stringify([pods(), things([db, 'configmap/default/plain'])]);
   expect(drawn()).not.toMatch(/espresso|ZXNwcmVzc28/);
   await type(`kubectl patch secret db -p '{"stringData":{"KEY":"latte"}}'`);
-  expect(inPod('app', 'value')).toEqual(['KEY (old, copied at its start)']);
+  expect(inPod('app', 'value')).toEqual(['KEY (old copy)']);
   await run('kubectl delete secret db', user('late'));
   expect([line(db), links([db])]).toEqual(['db?: does not exist', ['db broken late']]);
   expect(drawn()).not.toMatch(/espresso|latte/);
@@ -175,6 +175,13 @@ test('the files on a volume outlive a pod, and its own files go with it', async 
   expect(inPod('app', 'file')).toEqual(['/tmp/a (gone)']);
   expect(line(volume)).toMatch(/a=2 teas$/);
   expect(links([claim])).toEqual([]);
+  // Where files are the subject, the pod stays long enough to be read.
+  const gone = (...picture: string[]) =>
+    justDeletedPods(subject(focusOn(picture))).map(({ metadata }) => metadata.name);
+  world.advance(30 * SECOND);
+  expect([gone('pod/app'), gone('pod/app', 'volumes')]).toEqual([[], ['app']]);
+  world.advance(30 * SECOND);
+  expect(gone('pod/app', 'volumes')).toEqual([]);
 });
 
 test('a claim that is not bound leads to the volume that it is meant for, without a link', async () => {

@@ -94,10 +94,7 @@ test('a pod shows its containers, labels, probes and resources, and none of them
   expect(rowsOf(web, 'container')).toEqual(['web nginx:1.27', 'first busybox:1.36 init']);
   expect(rowsOf(web, 'label')).toEqual(['app web']);
   expect(rowsOf(web, 'probe')).toEqual(['readiness GET /ready fails', 'liveness TCP 80 passes']);
-  expect(rowsOf(web, 'resource')).toEqual([
-    'memory 32Mi reserved',
-    expect.stringMatching(/^memory \d+Mi of 64Mi used$/),
-  ]);
+  expect(rowsOf(web, 'resource')).toEqual(['requests 32Mi', expect.stringMatching(/^uses \d+Mi, limit 64Mi$/)]);
   expect((await pod('pod/web', true)).details.map(({ kind }) => kind)).toEqual(['node']);
   expect(rowsOf(await pod('pod/bare'), 'probe')).toEqual([]);
   expect(rowsOf(await pod('pod/bare', false, 'probes'), 'probe')).toEqual(['no probes']);

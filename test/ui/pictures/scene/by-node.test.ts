@@ -24,6 +24,25 @@ async function openMachines(name?: string) {
   return { ...cluster, byNode, machines, faults };
 }
 
+test('a node has what its pods reserve and what they use, and a pod that fits nowhere reserves nothing', async () => {
+  const { byNode, run } = await openMachines(
+    '{ workers: 1, images: { "cafe/menu:1.0": { cpu: 200m, memory: 40Mi } } }',
+  );
+  const cpu = async (isSecret = false) => {
+    const { nodes, plane } = await byNode(['deployment/menu', 'nodes', 'resources'], isSecret);
+    return { ...nodes[0]?.details.find(({ name }) => name === 'cpu'), waiting: plane.waiting.listed[0]?.details };
+  };
+  const { share = 0, usedShare = 0 } = await cpu();
+  await run(`kubectl apply -f - <<< '{ apiVersion: apps/v1, kind: Deployment, metadata: { name: menu }, spec: { replicas: 3,
+    selector: { matchLabels: { app: menu } }, template: { metadata: { labels: { app: menu } },
+    spec: { containers: [{ name: menu, image: "cafe/menu:1.0", resources: { requests: { cpu: 1500m } } }] } } } }'`);
+  const full = await cpu();
+  expect(full.share).toBeCloseTo(share + 3 / 4);
+  expect(full.usedShare).toBeCloseTo(usedShare + 0.4 / 4);
+  expect(full.waiting).toContainEqual({ kind: 'resource', name: 'requests', value: '1500m CPU' });
+  expect((await cpu(true)).usedShare).toBeUndefined();
+});
+
 test('pods pile up where they stop, and the component that stops them stays secret', async () => {
   const { byNode, faults, machines, run } = await openMachines();
   await run(web, 'kubectl run other --image=nginx:1.27');

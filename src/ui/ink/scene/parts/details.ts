@@ -1,12 +1,18 @@
 /** A detail of a thing in one row: a label, a value, a probe, a gauge. */
 import { type Detail, isTrouble, type Thing } from '../../../pictures/facts/thing.ts';
 import { detailsAt } from '../../../pictures/scene/levels.ts';
+import { mask } from '../../../pictures/scene/signs.ts';
 import { glyphs } from '../../../words/health.ts';
 import { type Brush, stateStyles } from './look.ts';
-import { firstThatFits, isEmpty, type Phrase, separated, span } from './phrase.ts';
+import { firstThatFits, isEmpty, type Phrase, padded, separated, span } from './phrase.ts';
 import { partWordsIn } from './words.ts';
 
 const gaugeWidth = 6;
+/** A gauge of two levels is this long, if its row may be `wideRow` cells wide. */
+const longGaugeWidth = 22;
+const wideRow = 72;
+/** Long gauges begin in one column, after `cpu` as after `memory`. */
+const nameWidth = 6;
 /** No detail is wider, so that one long value does not cost a picture all of its details. */
 export const widestDetail = 48;
 
@@ -28,7 +34,7 @@ export function detailOf(detail: Detail, brush: Brush, widest = widestDetail): P
   const { health, word = '' } = detail;
   const style = health !== undefined && hasTrouble(detail) ? stateStyles[health] : 'dim';
   const sign = signOf(detail, brush);
-  const forms = formsOf(detail, brush);
+  const forms = formsOf(detail, brush, widest);
   const worded = forms.map((form) => separated([sign, form, [span(word, style)]]));
   const bare = forms.map((form) => separated([sign, form]));
   // The word of a trouble matters more than the rest of the row, and a container's restarts more than its image.
@@ -60,8 +66,8 @@ function signOf(detail: Detail, brush: Brush): Phrase {
 }
 
 /** @returns the detail without its sign and its word, the longest form first */
-function formsOf(detail: Detail, brush: Brush): Phrase[] {
-  const { health, kind, name, share, value } = detail;
+function formsOf(detail: Detail, brush: Brush, widest: number): Phrase[] {
+  const { health, isMasked, kind, name, share, usedShare, value } = detail;
   const style = health === 'off' ? 'dim' : health && hasTrouble(detail) ? stateStyles[health] : undefined;
   const named = [span(name, style)];
   const faintValue = [span(value, 'dim')];
@@ -86,6 +92,7 @@ function formsOf(detail: Detail, brush: Brush): Phrase[] {
     case 'selector':
       return [[span(`${partWordsIn[brush.scene.language].picks} `, 'dim'), span(pairOf(name, value), style)]];
     case 'value':
+      if (isMasked) return [[span(`${name}=${mask}`, style)], named];
       return value === ''
         ? [named]
         : [[span(`${name}=`, style), span(value, style ?? 'code')], [span(`${name}=…`, style)]];
@@ -93,9 +100,11 @@ function formsOf(detail: Detail, brush: Brush): Phrase[] {
     case 'rule':
       return [separated([named, [span(value, style)]], span(' → ', 'dim')), named];
     case 'resource': {
-      const gauge = share === undefined ? [] : gaugeOf(share, detail);
+      const isLong = usedShare !== undefined && widest >= wideRow;
+      const gauge = share === undefined ? [] : gaugeOf(share, detail, isLong ? longGaugeWidth : gaugeWidth);
       const figures = [span(value, style)];
-      return [separated([named, gauge, figures]), separated([named, figures]), separated([named, gauge])];
+      const whole = separated([isLong ? padded(named, nameWidth) : named, gauge, figures]);
+      return [whole, separated([named, figures]), separated([named, gauge])];
     }
     case 'probe':
     case 'remark':
@@ -107,10 +116,16 @@ function pairOf(name: string, value: string): string {
   return name === '' || value === '' ? name + value : `${name}=${value}`;
 }
 
-/** `███░░░`. It is empty only at 0, and full only at 1. */
-export function gaugeOf(share: number, { health }: Pick<Detail, 'health'>, width = gaugeWidth): Phrase {
-  const rounded = Math.min(width - 1, Math.max(1, Math.round(share * width)));
-  const filled = share <= 0 ? 0 : share >= 1 ? width : rounded;
+/** `███░░░`, or `█▒▒░░░` if only a part of its share is in use. It is empty only at 0, and full only at 1. */
+function gaugeOf(
+  share: number,
+  { health, usedShare = share }: Pick<Detail, 'health' | 'usedShare'>,
+  width = gaugeWidth,
+): Phrase {
+  const cellsOf = (part: number) =>
+    part <= 0 ? 0 : part >= 1 ? width : Math.min(width - 1, Math.max(1, Math.round(part * width)));
+  const used = cellsOf(usedShare);
+  const idle = Math.max(0, cellsOf(share) - used);
   const style = health !== undefined && isTrouble({ health }) ? stateStyles[health] : 'info';
-  return [span('█'.repeat(filled), style), span('░'.repeat(width - filled), 'dim')];
+  return [span('█'.repeat(used) + '▒'.repeat(idle), style), span('░'.repeat(width - used - idle), 'dim')];
 }

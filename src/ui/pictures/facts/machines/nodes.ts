@@ -1,6 +1,7 @@
 /** A machine as a node: its state, its programs, and the facts that its STATUS column does not show. */
 
 import { hasRouteTo, podRangeOf } from '../../../../sim/cluster/observe/machines.ts';
+import { usageOf } from '../../../../sim/cluster/observe/pod-contents.ts';
 import type { Node } from '../../../../sim/k8s/api/types.ts';
 import { nodeHealth } from '../../../cluster/cluster-view.ts';
 import type { NodeView } from '../../../cluster/parts-view.ts';
@@ -121,17 +122,25 @@ export function hasOwnScheduler({ focus }: Pick<Machines, 'focus'>): boolean {
   return focus?.programs?.some(({ replaces }) => replaces === 'kube-scheduler') === true;
 }
 
-/** What a scheduler counts: the requests of the pods of all namespaces, against the node's size. */
+/** What a scheduler counts: the requests of the pods of all namespaces, against the node's size. Beside it is what these pods use, which it ignores. */
 function loadsOf(machines: Machines, node: Node | undefined): Detail[] {
   const { entries, isSecret, words, world } = machines;
   const isAsked = entries.includes('resources') && !isSecret;
   if (!node || !(isAsked || hasOwnScheduler(machines))) return [];
   const pods = all(world, 'Pod').filter(({ spec }) => spec.nodeName === node.metadata.name);
+  const usage = isAsked ? usageOf(world.kernel.state, pods) : undefined;
   return (isAsked ? (['cpu', 'memory'] as const) : (['cpu'] as const)).map((name) => {
     const [requested, size] = [requestedBy(pods, name), allocatableOf(node, name)];
     const textOf = name === 'cpu' ? cpuText : memoryText;
     const value = words.shareOf(textOf(requested), textOf(size));
-    return { kind: 'resource', name, value, word: words.reserved, share: Math.min(1, requested / (size || 1)) };
+    const shareOf = (amount: number) => Math.min(1, amount / (size || 1));
+    const load: Detail = { kind: 'resource', name, value, word: words.reserved, share: shareOf(requested) };
+    if (!usage) return load;
+    return {
+      ...load,
+      word: words.reservedAndUsed(textOf(Math.ceil(usage[name] / 10) * 10)),
+      usedShare: shareOf(usage[name]),
+    };
   });
 }
 

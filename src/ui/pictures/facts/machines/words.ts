@@ -32,6 +32,7 @@ const english = {
   nodes: (count: number) => `${count} nodes`,
   shareOf: (part: string, whole: string) => `${part} of ${whole}`,
   reserved: 'reserved',
+  reservedAndUsed: (used: string) => `reserved, ${used} used`,
   sameRange: (range: string) => `${range} is used twice`,
   noRouteTo: (nodes: string) => `no route to ${nodes}`,
   // Links
@@ -71,6 +72,7 @@ const spanish: MachineWords = {
   nodes: (count) => `${count} nodos`,
   shareOf: (part, whole) => `${part} de ${whole}`,
   reserved: 'reservado',
+  reservedAndUsed: (used) => `reservado, ${used} en uso`,
   sameRange: (range) => `${range} está repetido`,
   noRouteTo: (nodes) => `sin ruta a ${nodes}`,
   cut: 'cortado',

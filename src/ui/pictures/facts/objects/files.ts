@@ -22,7 +22,7 @@ import { objectWordsIn } from './words.ts';
 const ofPrograms =
   /^\/(dev|etc\/(passwd|group)|proc|run|sys|usr|var\/(cache|lib|log|run))(\/|$)|\/\.|\/lost\+found|\.pid$/;
 /** A pod names the files that it has lost for this long. */
-const lostUs = 60 * SECOND;
+export const lostSeconds = 60;
 const mostRemembered = 100;
 const mostUsers = 3;
 
@@ -46,6 +46,11 @@ function remember<Value>(memory: WeakMap<World, Map<string, Value>>, world: Worl
   known.delete(uid);
   memory.set(world, known.set(uid, value));
   for (const oldest of known.keys()) if (known.size > mostRemembered) known.delete(oldest);
+}
+
+/** Whether the picture has shown files in this pod. */
+export function hadFiles(world: World, uid: string): boolean {
+  return (seenFiles.get(world)?.get(uid)?.length ?? 0) > 0;
 }
 
 /** A pod that has a Secret may write its value anywhere, so its files show only their names. */
@@ -89,7 +94,7 @@ export function fileDetailsOf({ language, world }: Subject, pod: Pod): Detail[] 
     ({ holder, path, seenUs }) =>
       hasEnded(holder) &&
       seenUs <= world.now &&
-      world.now - seenUs < lostUs &&
+      world.now - seenUs < lostSeconds * SECOND &&
       !files.some((file) => file.path === path),
   );
   const seen = [...files.map(({ holder, path }) => ({ holder, path, seenUs: world.now })), ...lost];

@@ -27,6 +27,7 @@ export function contentOfSetting(subject: Subject, setting: KubeObject): Pick<Th
       kind: 'value',
       name: excerptOf(key),
       value: setting.kind === 'ConfigMap' ? shortValueOf(world, value, words) : '',
+      isMasked: setting.kind !== 'ConfigMap',
     }),
   );
   const details = firstRows(rows, words);
@@ -66,10 +67,11 @@ export function valueDetailsOf(subject: Subject, pod: Pod): Detail[] {
       kind: 'value',
       name: endOfPath(name),
       value: shortValueOf(subject.world, value ?? '', words),
+      isMasked: value === undefined,
     } as const;
     if (isCurrent) return value === undefined ? { ...row, word: words.current } : row;
     if (isOrphan && form !== 'file') return { ...row, word: words.copied };
-    const word = form === 'file' ? words.notUpdated : value === undefined ? words.oldCopy : words.copied;
+    const word = form === 'file' ? words.notUpdated : words.oldCopy;
     return { ...row, word, health: stateOfCopies([each], words).health };
   });
   const isFirst = (row: Detail, index: number) =>

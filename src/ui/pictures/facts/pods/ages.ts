@@ -7,6 +7,7 @@ import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import { SECOND } from '../../../../sim/lib/units.ts';
 import { keyOf } from '../../subject/pods.ts';
 import type { Subject } from '../../subject/subject.ts';
+import { hadFiles, lostSeconds } from '../objects/files.ts';
 
 /** Pods and other objects may take this long to come or go before they count as waiting. */
 const patienceSeconds = 10;
@@ -49,14 +50,17 @@ const lastGone = memoizeLast<Pod[]>();
 
 /**
  * The last versions of the pods that were deleted a moment ago, unless a new pod has taken the name.
+ * Where files are the subject, a pod stays as long as it names the files that it has lost.
  * There are none while the cause is secret, and none that the lesson's set-up has deleted.
  */
-export function justDeletedPods({ focus, world }: Subject): Pod[] {
+export function justDeletedPods({ entries, focus, world }: Subject): Pod[] {
   if (focus?.isSecret) return [];
   const { state } = world.kernel;
-  const seconds = Math.min(goneSeconds, (world.now - (focus?.beganAtUs ?? 0)) / SECOND);
+  const longest = entries.includes('volumes') ? lostSeconds : goneSeconds;
+  const seconds = Math.min(longest, (world.now - (focus?.beganAtUs ?? 0)) / SECOND);
   return lastGone([state, state.steps, state.now, seconds], () =>
     deletionsWithin(world, seconds)
+      .filter(({ end, object }) => world.now - (end?.at ?? 0) < goneSeconds * SECOND || hadFiles(world, object.uid))
       .slice(-mostGone)
       .flatMap(({ object: { name, namespace } }) => {
         const stored = storedObject(state, `pod/${namespace}/${name}`);

@@ -1,5 +1,6 @@
 /** What is inside a pod: its containers, labels, probes and resources. */
 import { runningContainersOf } from '../../../../sim/cluster/observe/close-ups/node-pods.ts';
+import { usageOf } from '../../../../sim/cluster/observe/pod-contents.ts';
 import { memoryOf, workerOfPod } from '../../../../sim/cluster/observe/processes.ts';
 import { podQuantities } from '../../../../sim/k8s/api/pods/pod-resources.ts';
 import { memoryBytes } from '../../../../sim/k8s/api/quantity.ts';
@@ -134,35 +135,32 @@ function actionOf({ exec, grpc, httpGet, tcpSocket }: Probe): string {
   return grpc ? `gRPC ${grpc.port}` : `exec ${exec?.command?.[0]?.split(' ')[0] ?? ''}`;
 }
 
+/** Its requests, and its memory in use against its limit. A pod without a node reserves nothing, so the words are those of the manifest. */
 function resourcesOf(subject: Subject, pod: Pod): Detail[] {
   const words = podWords[subject.language];
   const [requests, limits] = [podQuantities(pod.spec, 'requests'), podQuantities(pod.spec, 'limits')];
-  const row = (name: string, value: string | undefined, word: string): Detail[] =>
-    value === undefined ? [] : [{ kind: 'resource', name, value, word }];
-  const reserved = ['memory', 'cpu'].flatMap((name) => row(name, requests[name], words.reserved));
-  if (reserved.length === 0 && !subject.entries.includes('resources')) return [];
+  const row = (name: string, cpu: string | undefined, memory?: string): Detail[] => {
+    const value = [cpu && `${cpu} CPU`, memory].filter(Boolean).join(', ');
+    return value === '' ? [] : [{ kind: 'resource', name, value }];
+  };
+  const requested = row('requests', requests['cpu'], requests['memory']);
+  if (requested.length === 0 && !subject.entries.includes('resources')) return [];
+  const use = memoryUseOf(subject, pod, limits['memory']);
   return [
-    ...orNone(subject, 'resources', 'resource', reserved, words.noRequests),
-    ...(memoryUseOf(subject, pod, limits['memory']) ?? row('memory', limits['memory'], words.limit)),
-    ...row('cpu', limits['cpu'], words.limit),
+    ...orNone(subject, 'resources', 'resource', requested, words.noRequests),
+    ...use,
+    ...row(words.limit, limits['cpu'], use.length > 0 ? undefined : limits['memory']),
   ];
 }
 
-/** @returns undefined if no container runs */
-function memoryUseOf({ language, world }: Subject, pod: Pod, limit: string | undefined): Detail[] | undefined {
+/** @returns nothing if no container runs */
+function memoryUseOf({ language, world }: Subject, pod: Pod, limit: string | undefined): Detail[] {
   const words = podWords[language];
-  const containers = runningContainersOf(world.kernel.state, pod);
-  if (containers.length === 0) return undefined;
-  const bytes = containers.reduce((sum, container) => sum + container.memoryBytes, 0);
-  const used: Detail = {
-    kind: 'resource',
-    name: 'memory',
-    value: `${Math.floor(bytes / MEBIBYTE)}Mi`,
-    word: words.used,
-  };
+  const bytes = usageOf(world.kernel.state, [pod]).memory;
+  if (bytes === 0) return [];
+  const used: Detail = { kind: 'resource', name: words.uses, value: `${Math.floor(bytes / MEBIBYTE)}Mi` };
   if (limit === undefined || memoryBytes(limit) === 0) return [used];
   const share = Math.min(1, Math.round((100 * bytes) / memoryBytes(limit)) / 100);
-  return [
-    { ...used, value: words.partOf(used.value, limit), share, health: share < nearlyFull ? undefined : 'warning' },
-  ];
+  const value = `${used.value}, ${words.limit} ${limit}`;
+  return [{ ...used, value, share, health: share < nearlyFull ? undefined : 'warning' }];
 }

@@ -2,6 +2,7 @@
 
 import { type Detail, isTrouble, type State, type Thing } from '../../../pictures/facts/thing.ts';
 import { detailsAt } from '../../../pictures/scene/levels.ts';
+import { mask } from '../../../pictures/scene/signs.ts';
 import { glyphs } from '../../../words/health.ts';
 import { stateWords } from '../../frame/drawing.ts';
 import type { Context } from './context.ts';
@@ -21,6 +22,8 @@ import {
 import { drawingWords } from './words.ts';
 
 const gaugeHeight = 6;
+/** Of a gauge with two levels. */
+const longGauge = { width: 440, height: 12 };
 
 /** @param most  the width at which a detail takes a second line */
 export function detailsPiece(context: Context, thing: Thing, most: number, alignment: Alignment = 0.5): Piece {
@@ -54,7 +57,7 @@ interface DetailRoom {
 }
 
 function detailPiece(context: Context, detail: Detail, { alignment, isFirstOfKind, isWall, most }: DetailRoom): Piece {
-  const { health = 'unrevealed', kind, name, share, value, word = '' } = detail;
+  const { health = 'unrevealed', isMasked, kind, name, share, value, word = '' } = detail;
   const tone = health === 'unrevealed' ? undefined : health;
   const sign = tone && (isTrouble({ health }) || kind === 'probe') ? `${glyphs[health]} ` : '';
   const code = (content: string, looks?: string) => text(content, 'code', { looks, most: Math.max(most, 220) });
@@ -84,10 +87,10 @@ function detailPiece(context: Context, detail: Detail, { alignment, isFirstOfKin
       return onChip(padded(parts(main(name), code(value), remark), 7, 3), 'file', health);
     case 'resource': {
       const words = parts(main(name), code(value), remark);
-      return share === undefined ? words : stack([words, gaugePiece(share, words.width, health)], 2);
+      return share === undefined ? words : stack([words, gaugePiece(share, detail, words.width, most)], 2);
     }
     case 'value':
-      return stack([main(value === '' ? name : `${name}=${value}`), remark], 0, alignment);
+      return stack([main(value === '' && !isMasked ? name : `${name}=${value || mask}`), remark], 0, alignment);
     case 'rule': {
       const rule = parts(main(name), code(name === '' || value === '' ? value : `→ ${value}`), remark);
       return isWall ? onChip(padded(rule, 7, 2), 'door', health) : rule;
@@ -114,7 +117,19 @@ function tagPiece({ scene }: Context, { health = 'unrevealed', kind, name, value
   return onChip(placed(size, [[label, 11, 1.5]]), 'tag', looks);
 }
 
-function gaugePiece(share: number, width: number, looks: string): Piece {
-  const level = onChip(space(width * Math.min(1, Math.max(0, share)), gaugeHeight), 'level', looks);
-  return onChip(placed({ width, height: gaugeHeight }, [[level, 0, 0]]), 'gauge');
+/** What is reserved and not in use is faint. */
+function gaugePiece(share: number, { health = 'unrevealed', usedShare }: Detail, width: number, most: number): Piece {
+  const size =
+    usedShare === undefined ? { width, height: gaugeHeight } : { ...longGauge, width: Math.min(most, longGauge.width) };
+  const level = (part: number, looks: string) =>
+    onChip(space(size.width * Math.min(1, Math.max(0, part)), size.height), 'level', looks);
+  const levels =
+    usedShare === undefined ? [level(share, health)] : [level(share, 'reserved'), level(usedShare, 'used')];
+  return onChip(
+    placed(
+      size,
+      levels.map((each) => [each, 0, 0] as const),
+    ),
+    'gauge',
+  );
 }

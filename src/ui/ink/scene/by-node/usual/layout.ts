@@ -45,7 +45,7 @@ const heightOf = (rows: Rows): number => total(Object.values(rows));
 const narrowestPicture = 48;
 /** The picture is wider only if it has more than three nodes, or details. */
 const usualWidth = 104;
-const nodeWidths = { narrowest: 12, plain: 32, detailed: 44, alone: 64 };
+const nodeWidths = { narrowest: 12, plain: 32, detailed: 44, alone: 78 };
 const mostNoteRows = 3;
 
 type Pieces = ReturnType<typeof piecesOf>;
