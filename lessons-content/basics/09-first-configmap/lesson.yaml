@@ -3,19 +3,19 @@ track: basics
 level: 1
 mode: learn
 prerequisites: [service-names]
-minutes: 7
+minutes: 8
 concepts: [ConfigMap, environment variables]
 skills: [configmaps]
 certs: [CKA/configuration, CKAD/configmaps]
 teaches:
   terms: [ConfigMap]
 needs:
-  commands: [kubectl get, kubectl create, kubectl exec, kubectl apply, kubectl rollout, kubectl describe, kubectl delete, kubectl -o, nano, kubectl edit]
+  commands: [kubectl get, kubectl create, kubectl exec, kubectl apply, kubectl rollout, kubectl describe, kubectl delete, kubectl -o, nano, kubectl edit, kubectl scale]
   terms: [Deployment, pod, container, image, rollout, kubectl]
 world:
   cluster: single
   manifests: [cafe.yaml, web.yaml]
-  files: [tuesday.sh]
+  files: [tuesday.sh, wednesday.sh]
 picture: [pod/client, service/door, configmap/hours]
 premises:
   hours: { exists: configmap/hours, and: [{ exists: pod/client }] }
@@ -24,7 +24,7 @@ premises:
 steps:
   - { id: see, premise: hours }
   - id: create
-    picture: [pod/client, service/web, configmap/today]
+    picture: [configmap/today, deployment/web]
     goals: [created]
     solution: ["kubectl create configmap today --from-literal=SPECIAL=cheesecake"]
     decoys: [["kubectl create configmap today --from-literal=special=cheesecake"]]
@@ -58,12 +58,16 @@ steps:
       - kubectl apply -f web.yaml
     decoys: [["kubectl set env deployment/web SPECIAL=cheesecake"]]
   - { id: page, premise: linked }
-  - { id: sam, premise: linked }
+  - { id: sam, premise: linked, picture: [pod/client, service/web, configmap/today] }
   - id: fix
     premise: tuesday
     symptomOnly: true
     goals: [fresh]
     marks: { at: deployment/web, en: pods keep the old ConfigMap value, es: los pods guardan el valor viejo }
+  - id: copies
+    premise: linked
+    picture: [configmap/today, deployment/web]
+    controls: [deployment/web, { at: configmap/today, en: Flan, es: Flan, run: sh wednesday.sh }]
   - { id: debrief }
 goals:
   created: { object: { target: configmap/today, path: data.SPECIAL, equals: cheesecake }, stableFor: 0s }

@@ -3,7 +3,7 @@ track: basics
 level: 1
 mode: learn
 prerequisites: [first-probes]
-minutes: 8
+minutes: 9
 concepts: [requests, limits, scheduling]
 skills: [resources]
 certs: [CKAD/resource-requirements, CKA/resource-usage, KCNA/scheduling]
@@ -11,7 +11,7 @@ teaches:
   commands: [kubectl top]
   terms: [request, limit]
 needs:
-  commands: [kubectl get, kubectl describe, kubectl logs, kubectl apply, kubectl scale, kubectl -l, nano]
+  commands: [kubectl get, kubectl describe, kubectl logs, kubectl apply, kubectl scale, kubectl set, kubectl -l, nano]
   terms: [Deployment, pod, container, node, scheduler, replica, kubectl, image]
 world:
   cluster: |
@@ -23,15 +23,15 @@ world:
       cafe/photos:1.0: { listens: [8080], logs: [photos loaded], memory: 300Mi }
   manifests: [menu.yaml, web.yaml]
   files: [photos.yaml]
-picture: [deployment/menu, resources]
+picture: [deployment/menu, pods/app=web, nodes, resources]
 premises:
   large: { like: { target: deployment/menu, has: { spec: { template: { spec: { containers: [{ resources: { requests: { cpu: 1500m } } }] } } } } } }
+  three: { like: { target: deployment/menu, has: { spec: { replicas: { $atLeast: 3 } } } } }
   gallery: { like: { target: deployment/photos, has: { spec: { template: { spec: { containers: [{ resources: { limits: { memory: 128Mi } } }] } } } } } }
 steps:
   - { id: see }
   - { id: top }
   - id: set
-    picture: [deployment/web, resources]
     goals: [sized]
     solution:
       - |-
@@ -62,9 +62,12 @@ steps:
         EOF
       - kubectl apply -f web.yaml
     decoys: [["kubectl set resources deployment/web --limits=memory=256Mi"]]
-  - { id: predict, premise: large, picture: [deployment/menu, nodes, resources], ask: { options: [all, waits, slow], answer: waits, observeAt: full, shownBy: [Pending] } }
-  - { id: full, premise: large }
-  - { id: sam, picture: [deployment/photos, resources] }
+  - { id: predict, premise: large, ask: { options: [all, waits, slow], answer: waits, observeAt: full } }
+  - { id: full, premise: large, controls: [deployment/menu] }
+  - id: room
+    premise: [large, three]
+    controls: [{ at: deployment/menu, en: Request less, es: Pedir menos, run: "kubectl set resources deployment menu --requests=cpu=100m" }]
+  - { id: sam, picture: [deployment/photos, resources], controls: [] }
   - id: fix
     premise: gallery
     symptomOnly: true
@@ -96,7 +99,6 @@ hints:
   - { say: edit, goals: [photos] }
 solutions:
   - ["sed -i 's/128Mi/400Mi/' photos.yaml", "kubectl apply -f photos.yaml"]
-staysBroken: [deployment/menu]   # its third pod does not fit
 weak:
   - say: unlimited
     when: [{ like: { target: deployment/photos, has: { spec: { template: { spec: { containers: [{ resources: { limits: { memory: { $any: [null, 0] } } } }] } } } } } }]

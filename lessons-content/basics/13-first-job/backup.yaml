@@ -3,6 +3,7 @@ kind: Job
 metadata:
   name: backup
 spec:
+  completions: 3
   template:
     spec:
       restartPolicy: Never

@@ -3,7 +3,7 @@ track: basics
 level: 1
 mode: learn
 prerequisites: [requests-and-limits]
-minutes: 7
+minutes: 8
 concepts: [Job, CronJob]
 skills: [jobs]
 certs: [CKAD/workload-types, KCNA/core-concepts]
@@ -21,17 +21,22 @@ world:
       cafe/invoices:1.0: { needs: [MONTH], logs: [sent 7 invoices], exits: { after: 3s } }
   manifests: [backup.yaml]
   files: [invoices.yaml]
+  settle: 40s
 picture: [job/backup]
 premises:
   backup: { exists: job/backup }
   failed: { object: { target: job/invoices, path: "status.conditions[type=Failed].status", equals: "True" } }
 steps:
-  - { id: see, premise: backup }
+  - id: see
+    premise: backup
+    controls: [{ at: job/backup, en: Run again, es: Repetir, run: "kubectl delete job backup; kubectl apply -f backup.yaml" }]
   - id: create
     picture: [job/report]
+    controls: []
     goals: [reported]
     solution: ["kubectl create job report --image=cafe/report:1.0"]
     decoys: [["kubectl run report --image=cafe/report:1.0"], ["kubectl create job report --image=cafe/backup:1.0"]]
+  - { id: often, picture: [cronjob/save] }
   - id: nightly
     picture: [cronjob/nightly]
     goals: [scheduled]

@@ -3,7 +3,7 @@ track: basics
 level: 1
 mode: learn
 prerequisites: [first-job]
-minutes: 8
+minutes: 9
 concepts: [volume, PersistentVolumeClaim, StorageClass]
 skills: [volumes]
 certs: [CKA/volume-claims, CKAD/volumes, KCNA/storage]
@@ -21,6 +21,8 @@ world:
       cafe/orders:1.0: { listens: [8080], logs: [keeping orders in /data] }
   manifests: [photos-claim.yaml, photos.yaml, orders.yaml]
   files: [tidy.sh]
+  breaks:
+    - { at: 1s, run: "kubectl exec deployment/photos -- touch /photos/latte.jpg /photos/terrace.jpg" }
 picture: [deployment/photos, pvc/photos]
 premises:
   own: { like: { target: deployment/orders, has: { spec: { template: { spec: { containers: [{ volumeMounts: [{ mountPath: /data, volume: { persistentVolumeClaim: { claimName: orders } } }] }] } } } } } }
@@ -28,8 +30,9 @@ premises:
   other: { like: { target: deployment/orders, has: { spec: { template: { spec: { volumes: [{ persistentVolumeClaim: { claimName: photos } }] } } } } }, and: [{ exists: pvc/orders }] }
 steps:
   - { id: see }
+  - { id: ask }
   - id: claim
-    picture: [deployment/orders, pvc/orders]
+    picture: [deployment/orders, pvc/orders, volumes]
     goals: [claimed]
     solution: ["sed 's/photos/orders/; s/5Gi/1Gi/' photos-claim.yaml > orders-claim.yaml", "kubectl apply -f orders-claim.yaml"]
     decoys: [["sed 's/photos/orders/' photos-claim.yaml | kubectl apply -f -"]]
@@ -66,10 +69,11 @@ steps:
       - kubectl apply -f orders.yaml
     decoys: [["printf '      volumes: [{ name: disk, persistentVolumeClaim: { claimName: orders } }]\\n' >> orders.yaml", "kubectl apply -f orders.yaml"]]
   - { id: write, premise: own, ask: { options: [both, data, none], answer: data, observeAt: replace, shownBy: ["No such file"] } }
-  - { id: replace, premise: [own, order] }
-  - { id: tidy, premise: [own, order], picture: [deployment/orders, volumes] }
+  - { id: replace, premise: [own, order], controls: [pods/app=orders] }
+  - { id: tidy, premise: [own, order], picture: [deployment/orders, pvc/orders], controls: [] }
   - id: fix
     premise: other
+    symptomOnly: true
     goals: [found]
     marks: { at: deployment/orders, en: "mounts the claim photos, not orders", es: "monta el claim photos, no orders" }
     shortCuts: { recreate: refuse }

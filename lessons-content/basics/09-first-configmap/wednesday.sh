@@ -1,0 +1,2 @@
+# Sets Wednesday's special.
+kubectl patch configmap today -p '{"data":{"SPECIAL":"flan"}}'

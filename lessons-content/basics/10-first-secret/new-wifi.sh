@@ -1,0 +1,2 @@
+# Gives the wifi a new password.
+kubectl patch secret wifi -p '{"stringData":{"password":"sunrise"}}'
