@@ -68,7 +68,7 @@ steps:
     premise: linked
     picture: [configmap/today, deployment/web]
     controls: [deployment/web, { at: configmap/today, en: Flan, es: Flan, run: sh wednesday.sh }]
-  - { id: debrief }
+  - { id: debrief, controls: [] }
 goals:
   created: { object: { target: configmap/today, path: data.SPECIAL, equals: cheesecake }, stableFor: 0s }
   used:

@@ -23,7 +23,7 @@ world:
       cafe/photos:1.0: { listens: [8080], logs: [photos loaded], memory: 300Mi }
   manifests: [menu.yaml, web.yaml]
   files: [photos.yaml]
-picture: [deployment/menu, pods/app=web, nodes, resources]
+picture: [deployment/menu, deployment/web, nodes, resources]
 premises:
   large: { like: { target: deployment/menu, has: { spec: { template: { spec: { containers: [{ resources: { requests: { cpu: 1500m } } }] } } } } } }
   three: { like: { target: deployment/menu, has: { spec: { replicas: { $atLeast: 3 } } } } }

@@ -63,7 +63,7 @@ export interface Thing extends State {
  *  | `remark` | | | a short sentence, such as `next run in 40 s` |
  *  | `resource` | `requests`, `uses`; of a node `cpu` | `100m CPU, 64Mi`, `180Mi, limit 256Mi`; `3.2 of 4` | `reserved, 0.1 used` |
  *  | `rule` | `cafe.example/menu`, `get, list`, `app=web` | `menu`, `pods`, `80` | |
- *  | `value` | `SPECIAL` | `brownie`; empty for a Secret | `copied at its start` |
+ *  | `value` | `SPECIAL` | `brownie`; empty for a Secret | `old copy` |
  */
 export type DetailKind =
   | 'address'

@@ -83,7 +83,7 @@ test('a value is in its ConfigMap, and in each pod as its container has it', asy
   expect(links([today])).toEqual(['today good env', 'today good file']);
   expect(inPod('own', 'value')).toEqual([]);
   await type(`kubectl patch configmap today -p '{"data":{"SPECIAL":"brownie"}}'`);
-  expect(line(today)).toBe('today: a pod has an old value; SPECIAL=brownie');
+  expect(line(today)).toBe('today: old copy in use; SPECIAL=brownie');
   expect(inPod('env', 'value')).toEqual(['A_SPECIAL=cake (old copy)']);
   expect(inPod('file', 'value')).toEqual(['/day/SPECIAL=cake (not updated yet)', '/one=cake (old copy)']);
   world.advance(120 * SECOND);
