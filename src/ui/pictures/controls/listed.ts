@@ -30,7 +30,7 @@ export function buttonsOn(thing: Thing, listed: readonly ListedControl[], { lang
 }
 
 function names(entry: string, key: string, world: World): boolean {
-  if (!entry.startsWith('pods/')) return spelledOut(entry) === key;
+  if (!entry.startsWith('pods/')) return entry === key || spelledOut(entry) === key;
   const { namespace, name: pattern } = partsOfEntry(entry);
   const pod = key.startsWith(`pod/${namespace}/`) ? objectNamed(world.kernel.state, key)?.metadata : undefined;
   return pod !== undefined && matchesPattern(pattern, pod.name, pod.labels);

@@ -55,6 +55,7 @@ export interface Thing extends State {
  *  |---|---|---|---|
  *  | `address` | | `10.244.1.2`, `10.96.0.7:80` | |
  *  | `container` | `nginx` | its image | `2 restarts`, `init` |
+ *  | `field` | `image` | `redis:8`, as in the manifest | `cluster: redis:7` |
  *  | `file` | its path | the beginning of its text | `gone` |
  *  | `label`, `selector` | `app` | `web` | |
  *  | `mount` | `/data` | the claim or the setting | |
@@ -68,6 +69,7 @@ export interface Thing extends State {
 export type DetailKind =
   | 'address'
   | 'container'
+  | 'field'
   | 'file'
   | 'label'
   | 'mount'

@@ -5,7 +5,7 @@ import { usersOf } from '../facts/objects/references.ts';
 import { justDeletedPods } from '../facts/pods/ages.ts';
 import type { DetailKind } from '../facts/thing.ts';
 import { urlOfVariable } from '../facts/traffic/callees.ts';
-import { isService, partsOfUrl, targetsOfUrl } from '../facts/traffic/routes.ts';
+import { hasName, isService, targetsOfUrl } from '../facts/traffic/routes.ts';
 import { backendsOf } from '../facts/traffic/services.ts';
 import { isOfMachines } from '../subject/entries.ts';
 import { hostsOf } from '../subject/hosts.ts';
@@ -13,7 +13,7 @@ import { targetOf } from '../subject/objects.ts';
 import type { Subject } from '../subject/subject.ts';
 import { accessoriesIn, applicationsIn, customObjectsIn, exists, touchesSince } from '../subject/touched.ts';
 import { matchesPattern, partsOfEntry, targetsOfPods } from '../subject/workloads.ts';
-import type { Arranged, Arrangement } from './cluster-scene.ts';
+import { type Arranged, type Arrangement, isAboutPicking } from './cluster-scene.ts';
 
 /** The entries that name no object: they choose an arrangement, a component or a kind of detail. */
 const withoutObject =
@@ -46,7 +46,7 @@ function targetsOfEntry(subject: Subject, entry: string, before: readonly string
   const isCaller = (each: string) => world.kernel.state.hosts.has(each) || each.startsWith('pod/');
   if (entry.includes('://')) return wayOfUrl(subject, entry, before.findLast(isCaller) ?? 'laptop');
   if (withoutObject.test(entry)) return [];
-  if (entry === 'labels') return podsNamed(subject, 'pods/default/');
+  if (entry === 'labels') return before.map(fullTarget).some(isService) ? [] : podsNamed(subject, 'pods/default/');
   if (kind === 'pods') return podsNamed(subject, entry);
   if (kind === 'env') return [`deployment/default/${namespace}`, ...wayOfVariable(subject, entry)];
   if (kind === 'dns') return [name === '' ? 'dns' : fullTarget(entry)];
@@ -77,8 +77,7 @@ function wayOfUrl({ focus, world }: Subject, url: string, from: string): string[
 /** The way to the URL in a Deployment's variable. */
 function wayOfVariable(subject: Subject, entry: string): string[] {
   const { from = '', url = '' } = urlOfVariable(subject.world, entry) ?? {};
-  if (url === '') return [];
-  return [...(/[a-z]/i.test(partsOfUrl(url).host) ? ['dns'] : []), ...wayOfUrl(subject, url, from)];
+  return url === '' ? [] : [...(hasName(url) ? ['dns'] : []), ...wayOfUrl(subject, url, from)];
 }
 
 /** The last touched first. A project's programs work on custom objects, which stand before what they own. */
@@ -118,14 +117,16 @@ function isThere(subject: Subject, target: string): boolean {
 
 /** The kinds of detail that an entry or an object is about. */
 const detailsOfEntries: readonly (readonly [RegExp, ...DetailKind[]])[] = [
-  [/^labels$/, 'label'],
+  [/^labels$/, 'label', 'selector'],
   [/^containers$/, 'container'],
   [/^probes$/, 'probe'],
   [/^resources$/, 'resource'],
   [/^addresses$/, 'address'],
   [/^nodes$/, 'node'],
   [/^(volumes$|persistentvolume(claim)?\/)/, 'file', 'mount'],
-  [/^(configmap|env|file|secret)\//, 'value'],
+  [/^file\//, 'field'],
+  [/^(dns$|env\/)/, 'rule'],
+  [/^(configmap|env|secret)\//, 'value'],
   [/^(access(\/|$)|(clusterrole|httproute|ingress|networkpolicy|role)\/)/, 'rule'],
   [/^(cronjob|job|release)\//, 'remark'],
 ];
@@ -147,9 +148,10 @@ export function chosenDetailsOf(subject: Subject): Pick<Arranged, 'askedDetails'
     'rule',
     'selector',
     'value',
+    'field',
     'mount',
     'file',
-    'container',
+    !(isTeaching && isAboutPicking(askedDetails)) && 'container',
     hostsOf(world, 'worker').length > 1 && 'node',
     (hasService || !isTeaching) && 'label',
     (hasService || !isTeaching) && 'address',

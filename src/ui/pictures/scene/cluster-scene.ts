@@ -125,6 +125,11 @@ export interface Note {
   readonly was?: string | undefined;
 }
 
+/** Whether the subject is how pods are found, by their labels or addresses. Their ReplicaSets and containers would distract from it. */
+export function isAboutPicking(askedDetails: readonly DetailKind[]): boolean {
+  return askedDetails.includes('label') || askedDetails.includes('address');
+}
+
 export function visitorsOf(scene: ClusterScene): readonly Visitor[] {
   return scene.kind === 'byNode' ? scene.visitors : scene.groups.flatMap(({ visitors }) => visitors);
 }

@@ -23,6 +23,12 @@ export function subjectOf(world: World, focus: Focus | undefined, language: Lang
   return { world, language, focus, entries: focus ? entriesOf(focus) : [] };
 }
 
+/** A new step ends the light of the last command. A look into the past may be at a time before that step. */
+export function commandOfStep({ focus, lastCommand: last, world }: Subject): LastCommand | undefined {
+  const beganAtUs = focus?.stepBeganAtUs ?? 0;
+  return last && (last.atUs >= beganAtUs || world.now < beganAtUs) ? last : undefined;
+}
+
 /** The parts that a close-up leaves out for now, also of its controls and of the steps of a replay. */
 export function laterPartsOf({ focus }: Subject): readonly CloseUpPart[] {
   return focus?.laterParts ?? [];

@@ -3,6 +3,18 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { openTutor } from '../open-tutor.ts';
 
+test('the pods that a selector has deleted keep their places and their ticks until the next command', async () => {
+  const tutor = await openTutor(1, 'en', { lessonId: 'first-labels' });
+  onTestFinished(tutor.close);
+  await tutor.settled();
+  const gone = () => [...tutor.screen().matchAll(/◌ (\S+)/g)].map(([, name]) => name);
+  await tutor.run('kubectl delete pods -l env=test; sleep 30');
+  expect(gone()).toEqual(['menu', 'web-test']);
+  expect(tutor.screen()).toMatch(/✓ env=test.*✓ env=test.*env=test: 2 of 4 pods/s);
+  await tutor.run('true');
+  expect(gone()).toEqual([]);
+});
+
 test('a selector lights its pods until the next step, whose text has their names in bold', async () => {
   const tutor = await openTutor(1, 'en', { lessonId: 'first-labels' });
   onTestFinished(tutor.close);

@@ -242,7 +242,9 @@ test('a manifest says how it differs from the object that was made of it', async
   await run('kubectl apply -f web.yaml');
   expect(links([file])).toEqual(['web.yaml good web']);
   await type(`sed -i 's/1.27/1.28/' web.yaml`);
-  expect(line(file)).toBe('web.yaml: differs from the cluster; image=nginx:1.28 (cluster: nginx:1.27)');
+  expect(line(file)).toBe(
+    'web.yaml: differs from the cluster; kind=Pod; name=web; image=nginx:1.28 (cluster: nginx:1.27)',
+  );
   expect(links([file])).toEqual(['web.yaml warning web']);
   await type('kubectl create secret generic db --from-literal=a=latte');
   await type('kubectl create secret generic db --from-literal=a=espresso --dry-run=client -o yaml > db.yaml');

@@ -280,6 +280,18 @@ describe('the way of a request', { timeout: 60_000 }, () => {
     expect(rowsOf((await look()).thing('ingress/shop'))?.[0]).toBe('shop.example/ web no port 80');
   });
 
+  test('begins at the Deployment whose variable has the URL, also after a rollout', async () => {
+    const { look, run } = await open();
+    const lesson = lessonOf(['env/board/URL']);
+    const board = `kubectl create deployment board --image=busybox:1.36 -- sh -c '${loop('$URL')}'`;
+    await run(10, web, expose, board, 'kubectl set env deployment/board URL=http://10.96.0.80');
+    const seen = async () =>
+      (await look(lesson)).callers.map(({ visitor, way }) => [visitor.key, visitor.word, ...way]);
+    expect(await seen()).toEqual([['deployment/default/board', '200 OK', 'service/default/web']]);
+    await run(10, 'kubectl set env deployment/board URL=http://web');
+    expect(await seen()).toEqual([['deployment/default/board', '200 OK', 'dns', 'service/default/web']]);
+  });
+
   test('begins at a name, which leads on only while DNS answers', async () => {
     const { look, run } = await open();
     const lesson = lessonOf(['dns', 'service/web']);

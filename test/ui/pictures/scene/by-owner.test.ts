@@ -102,7 +102,8 @@ test('while the learner builds, what is missing is a dashed place and no fault',
   expect(isOfCluster(empty) && new Set(thingsOf(empty).map(({ health }) => health))).toEqual(new Set(['off']));
   await run(web, client, 'kubectl set env deployment/web URL=http://shop');
   expect(await line(learning('labels'))).toBe('[web 2/2] → <client>');
-  expect(await line(learning('env/web/URL'))).toBe('(DNS) → [web 2/2] → (shop?)');
+  expect(await line(learning('env/web/URL'))).toBe('web → (DNS) → (shop?)');
+  expect(await line(learning('service/web', 'labels'))).toBe('(web?)[web 2/2]');
   expect(await line(learning('file/web.yaml', 'deployment/web'))).toBe('web.yaml?>[web 2/2]');
   expect(await scene(learning('deployment/web', 'probes', 'pvc/data'))).toMatchObject({
     askedDetails: ['probe', 'file', 'mount'],

@@ -1,6 +1,12 @@
 /** What every layout of one scene needs to know. It is computed once, because many layouts are measured. */
 import type { DetailKind, Link, Owner } from '../../../pictures/facts/thing.ts';
-import { type ByOwnerScene, type Group, type Tier, thingsOf } from '../../../pictures/scene/cluster-scene.ts';
+import {
+  type ByOwnerScene,
+  type Group,
+  isAboutPicking,
+  type Tier,
+  thingsOf,
+} from '../../../pictures/scene/cluster-scene.ts';
 import { emphasisOf } from '../parts/look.ts';
 import { podsOfTier } from './members.ts';
 
@@ -42,5 +48,6 @@ export function outlineOf(scene: ByOwnerScene): Outline {
 function isNested({ owners }: Owner, { chains, sources, wall }: Tier, group: Group, scene: ByOwnerScene): boolean {
   if (owners.some(({ key, revision }) => revision === undefined || emphasisOf(key, scene) !== undefined)) return true;
   const isAlone = group.tiers.length === 1 && !group.frame && !wall && chains.length + sources.length === 0;
-  return owners.length > 0 && isAlone && scene.askedDetails.every((kind) => outerDetails.includes(kind));
+  const least = isAboutPicking(scene.askedDetails) ? 2 : 1;
+  return owners.length >= least && isAlone && scene.askedDetails.every((kind) => outerDetails.includes(kind));
 }

@@ -35,7 +35,8 @@ export function detailOf(detail: Detail, brush: Brush, widest = widestDetail): P
   const style = health !== undefined && hasTrouble(detail) ? stateStyles[health] : 'dim';
   const sign = signOf(detail, brush);
   const forms = formsOf(detail, brush, widest);
-  const worded = forms.map((form) => separated([sign, form, [span(word, style)]]));
+  const remark = detail.kind === 'field' && word !== '' ? `(${word})` : word;
+  const worded = forms.map((form) => separated([sign, form, [span(remark, style)]]));
   const bare = forms.map((form) => separated([sign, form]));
   // The word of a trouble matters more than the rest of the row, and a container's restarts more than its image.
   const first = hasTrouble(detail) ? [worded[0], bare[0]] : [];
@@ -79,6 +80,8 @@ function formsOf(detail: Detail, brush: Brush, widest: number): Phrase[] {
       const box = [span('[', 'border'), ...named, span(']', 'border')];
       return [separated([box, faintValue]), separated([box, [span(value.replace(/.*\//, ''), 'dim')]]), box];
     }
+    case 'field':
+      return [separated([[span(`${name}:`, style ?? 'dim')], [span(value, style ?? 'code')]]), named];
     case 'file':
       return [separated([named, [span(value === '' ? '' : `"${value}"`, style ?? 'code')]]), named];
     case 'label':

@@ -59,7 +59,10 @@ export function visitorInRow(visitor: Visitor, brush: Brush, stripLength: number
 /** What the visitor asks for, its strip and its answer, in rows of `width` cells, so that nothing moves when the answer changes. */
 export function visitorRows(visitor: Visitor, width: number): Phrase[] {
   const rows = [
-    firstThatFits([[span(visitor.request, 'dim')]], width),
+    firstThatFits(
+      [visitor.request, visitor.request.replace(/^http:\/\/|\/$/g, '')].map((text) => [span(text, 'dim')]),
+      width,
+    ),
     stripOf(visitor, width),
     answerOf(visitor, width),
   ];

@@ -48,7 +48,8 @@ export function comparedObjectsOf({ language, world }: Subject, target: string):
     if (!live) return { ...names, ...neutral(words.notApplied), details: summaryOf(file.object) };
     if (isApplied(file, live, viewOf(world)))
       return { ...names, ...good(words.applied), details: summaryOf(file.object) };
-    return { ...names, ...warning(words.differs), details: differencesBetween(world, file, live, words) };
+    const differences = differencesBetween(world, file, live, words);
+    return { ...names, ...warning(words.differs), details: withDifferences(summaryOf(file.object), differences) };
   });
 }
 
@@ -82,7 +83,14 @@ function summaryOf(object: KubeObject): Detail[] {
     ['replicas', textAt(object, 'spec.replicas')],
     ['image', images[0] ?? ''],
   ] as const;
-  return fields.flatMap(([name, value]) => (value === '' ? [] : { kind: 'value', name, value: excerptOf(value) }));
+  return fields.flatMap(([name, value]) => (value === '' ? [] : { kind: 'field', name, value: excerptOf(value) }));
+}
+
+/** A single difference takes the place of its field, so that the file keeps its look. Several need all the rows. */
+function withDifferences(summary: readonly Detail[], differences: readonly Detail[]): readonly Detail[] {
+  const [only] = differences;
+  const hasPlace = differences.length === 1 && summary.some(({ name }) => name === only?.name);
+  return only && hasPlace ? summary.map((field) => (field.name === only.name ? only : field)) : differences;
 }
 
 function differencesBetween(
@@ -95,7 +103,7 @@ function differencesBetween(
   const [before, after] = [live, object].map((each) => JSON.stringify(withFieldsOf(each, written)));
   return differencesOf({ kind: 'object', id: '', at: '', name: object.metadata.name, before, after }).map(
     ({ after: inFile = '', before: inCluster, label }) => ({
-      kind: 'value',
+      kind: 'field',
       name: excerptOf(label),
       value: publicExcerptOf(world, inFile),
       word:

@@ -6,7 +6,7 @@ import type { KubeObject, Pod } from '../../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import { SECOND } from '../../../../sim/lib/units.ts';
 import { keyOf } from '../../subject/pods.ts';
-import type { Subject } from '../../subject/subject.ts';
+import { commandOfStep, type Subject } from '../../subject/subject.ts';
 import { hadFiles, lostSeconds } from '../objects/files.ts';
 
 /** Pods and other objects may take this long to come or go before they count as waiting. */
@@ -51,16 +51,23 @@ const lastGone = memoizeLast<Pod[]>();
 /**
  * The last versions of the pods that were deleted a moment ago, unless a new pod has taken the name.
  * Where files are the subject, a pod stays as long as it names the files that it has lost.
+ * In a lesson that teaches, those that the last command has deleted stay until the next command or step, so that a slow reader sees them too.
  * There are none while the cause is secret, and none that the lesson's set-up has deleted.
  */
-export function justDeletedPods({ entries, focus, world }: Subject): Pod[] {
+export function justDeletedPods(subject: Subject): Pod[] {
+  const { entries, focus, world } = subject;
   if (focus?.isSecret) return [];
   const { state } = world.kernel;
-  const longest = entries.includes('volumes') ? lostSeconds : goneSeconds;
-  const seconds = Math.min(longest, (world.now - (focus?.beganAtUs ?? 0)) / SECOND);
-  return lastGone([state, state.steps, state.now, seconds], () =>
+  const seconds = (world.now - (focus?.beganAtUs ?? 0)) / SECOND;
+  const forFiles = entries.includes('volumes') ? lostSeconds : 0;
+  const changed = focus?.lesson.mode === 'learn' ? commandOfStep(subject)?.changed : undefined;
+  return lastGone([state, state.steps, state.now, seconds, forFiles, changed, changed?.size], () =>
     deletionsWithin(world, seconds)
-      .filter(({ end, object }) => world.now - (end?.at ?? 0) < goneSeconds * SECOND || hadFiles(world, object.uid))
+      .filter(({ end, object: { name, namespace, uid } }) => {
+        const age = (world.now - (end?.at ?? 0)) / SECOND;
+        const isOfCommand = uid !== undefined && changed?.get(`pod/${namespace}/${name}`)?.object?.uid === uid;
+        return age < goneSeconds || isOfCommand || (age < forFiles && hadFiles(world, uid));
+      })
       .slice(-mostGone)
       .flatMap(({ object: { name, namespace } }) => {
         const stored = storedObject(state, `pod/${namespace}/${name}`);

@@ -41,7 +41,7 @@ export function callersOf(subject: Subject): Caller[] {
 
 function callerOf(subject: Subject, sender: Sender): Caller {
   const { focus, language, world } = subject;
-  const { client, from, requests, url, way } = sender;
+  const { client, from, requests, url, way, workload } = sender;
   const { thing, trouble } = placeOf(subject, from);
   const isSteady = client !== undefined || keepsCalling(world, from);
   const steady = isSteady ? stripBySecond(subject, from, client) : noStrip;
@@ -57,6 +57,7 @@ function callerOf(subject: Subject, sender: Sender): Caller {
   const last = requests.at(-1);
   const visitor: Visitor = {
     ...thing,
+    ...(workload && { key: workload, id: workload, name: shortName(workload), details: [] }),
     ...(trouble ?? (result ? stateOf(result) : unrevealed)),
     ...strip,
     shape: 'visitor',

@@ -24,7 +24,7 @@ import {
 } from '../thing.ts';
 import { urlOfVariable } from './callees.ts';
 import type { Caller } from './callers.ts';
-import { isService, partsOfUrl, targetsOfUrl } from './routes.ts';
+import { hasName, isService, partsOfUrl, targetsOfUrl } from './routes.ts';
 import { endpointsOf } from './services.ts';
 import { trafficWords } from './words.ts';
 
@@ -67,7 +67,7 @@ export function namesIn({ entries, world }: Subject, callers: readonly Caller[])
   }
   for (const { from, url } of entries.flatMap((entry) => urlOfVariable(world, entry) ?? [])) {
     const { host } = partsOfUrl(url);
-    const service = /[a-z]/i.test(host) ? targetsOfUrl(world, url, from).at(-1) : undefined;
+    const service = hasName(url) ? targetsOfUrl(world, url, from).at(-1) : undefined;
     if (service !== undefined && isService(service)) names.set(service, host);
   }
   return names;

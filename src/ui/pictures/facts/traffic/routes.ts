@@ -84,6 +84,11 @@ export function partsOfUrl(url: string): Readonly<Record<'host' | 'port' | 'path
   return { host, port, path: path || '/' };
 }
 
+/** Whether its host is a name, and not an address. */
+export function hasName(url: string): boolean {
+  return /[a-z]/i.test(partsOfUrl(url).host);
+}
+
 /** The Service with this address or node port, or with this name in the public DNS. */
 export function serviceAt(world: World, host: string, port: string): Service | undefined {
   const { hosts, hostByIp } = world.kernel.state;

@@ -9,16 +9,19 @@ import { SECOND } from '../../../../sim/lib/units.ts';
 import { all, targetOf } from '../../subject/objects.ts';
 import { serviceNamed } from '../../subject/services.ts';
 import type { Subject } from '../../subject/subject.ts';
-import { isOfSystem, podsOfEntry, workloadKindOf } from '../../subject/workloads.ts';
-import { secondsSince } from '../pods/ages.ts';
+import { isOfSystem, podsOfEntry, topOwnerOf, workloadKindOf } from '../../subject/workloads.ts';
+import { oldestFirst, secondsSince } from '../pods/ages.ts';
+import { urlOfVariable } from './callees.ts';
 import { endsOf, recentWays, samplesOf, senderOf, targetsOfWay } from './requests.ts';
-import { isName, isRoute, isService, targetsOfUrl } from './routes.ts';
+import { hasName, isName, isRoute, isService, targetsOfUrl } from './routes.ts';
 import { backendsOf, boxOfPod, picks } from './services.ts';
 import { keepsCalling } from './strip.ts';
 
 export interface Sender {
   /** A machine, or the target of a pod. */
   readonly from: string;
+  /** The Deployment for which that pod stands, so that the visitor stays through a rollout. */
+  readonly workload?: string | undefined;
   /** The targets that it calls, in the order of a request. */
   readonly way: readonly string[];
   /** As an entry names it. */
@@ -29,7 +32,7 @@ export interface Sender {
   readonly requests: readonly Way[];
 }
 
-type Named = Pick<Sender, 'from' | 'url' | 'way'> & { readonly listed: readonly string[] };
+type Named = Pick<Sender, 'from' | 'url' | 'way' | 'workload'> & { readonly listed: readonly string[] };
 
 const mostSenders = 3;
 const called = /^(dns|gateway|httproute|ing|ingress|netpol|networkpolicy|rules|service|svc)(\/|$)|:\/\//;
@@ -39,10 +42,12 @@ export function sendersOf(subject: Subject): Sender[] {
   const { focus } = subject;
   const client = focus?.lesson.requests;
   const logging = client === undefined || client === 'laptop' ? client : fullTarget(`pod/${client}`);
-  const named = namedSenders(subject).filter(({ from }) => from !== logging);
+  const named = [...namedSenders(subject), ...sendersOfVariables(subject)].filter(({ from }) => from !== logging);
   const ofLog = logging === undefined ? [] : [{ ...loggingSender(subject, logging), client }];
   const known = [...ofLog, ...named.map((sender) => withRequests(subject.world, sender))];
-  const senders = [...known, ...(focus?.isSecret ? [] : otherSenders(subject))];
+  const isKnown = ({ from }: Sender) => known.some(({ workload }) => workload === topOwnerOf(subject.world, from));
+  const others = focus?.isSecret ? [] : otherSenders(subject).filter((sender) => !isKnown(sender));
+  const senders = [...known, ...others];
   return senders.filter(({ from }, at) => senders.findIndex((each) => each.from === from) === at).slice(0, mostSenders);
 }
 
@@ -61,6 +66,18 @@ function namedSenders(subject: Subject): Named[] {
     const behind = listed.filter(isService).flatMap((service) => backendsOf(world, service));
     return { from, url: rest.find((entry) => entry.includes('://')), way, listed: [...listed, ...way, ...behind] };
   });
+}
+
+/** An entry `env/board/MENU_URL` names a Deployment that calls the URL in its variable. Its newest pod that has called speaks for it. */
+function sendersOfVariables({ entries, world }: Subject): Named[] {
+  return entries
+    .flatMap((entry) => urlOfVariable(world, entry) ?? [])
+    .map(({ from: workload, url }) => {
+      const pods = podsOfEntry(world, workload).toSorted(oldestFirst).map(targetOf);
+      const callers = new Set(recentWays(world).map(senderOf));
+      const way = [...(hasName(url) ? ['dns'] : []), ...targetsOfUrl(world, url, workload)];
+      return { from: pods.findLast((pod) => callers.has(pod)) ?? pods.at(-1) ?? workload, workload, way, listed: way };
+    });
 }
 
 /** The entries may leave out the Service through which a goal calls a workload. */

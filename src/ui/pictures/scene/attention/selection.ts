@@ -4,8 +4,10 @@ import { objectsOf, untilChanged } from '../../../../sim/cluster/observe/objects
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import { findKind } from '../../../../sim/k8s/api/kinds.ts';
 import { formatSelector, matchesSelector } from '../../../../sim/k8s/api/selector.ts';
+import { justDeletedPods } from '../../facts/pods/ages.ts';
 import type { Thing } from '../../facts/thing.ts';
-import type { Selection } from '../../subject/last-command.ts';
+import type { LastCommand, Selection } from '../../subject/last-command.ts';
+import { targetOf } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import type { Attention } from '../cluster-scene.ts';
 import { attentionWords } from './words.ts';
@@ -16,12 +18,18 @@ const nothing: Picked = { caption: '', picked: [] };
 
 const counters = new WeakMap<Selection, (state: KernelState) => { readonly found: number; readonly total: number }>();
 
-export function pickedBy(selection: Selection | undefined, things: readonly Thing[], subject: Subject): Picked {
+export function pickedBy(command: LastCommand | undefined, things: readonly Thing[], subject: Subject): Picked {
   const { language, world } = subject;
+  const selection = command?.selection;
   const kind = selection && findKind(selection.kind);
   if (!selection || !kind || selection.atUs > world.now) return nothing;
   const ofKind = things.filter(({ key }) => key.startsWith(`${kind.singular}/`));
-  const { found, total } = counterOf(selection)(world.kernel.state);
+  // The pods that the command has deleted count for as long as their places are drawn.
+  const deleted = justDeletedPods(subject).filter(
+    (pod) => kind.singular === 'pod' && command.changed.has(targetOf(pod)),
+  ).length;
+  const present = counterOf(selection)(world.kernel.state);
+  const [found, total] = [present.found + deleted, present.total + deleted];
   if (ofKind.length === 0 || found !== selection.found) return nothing;
   const words = attentionWords[language];
   const parts = selection.selector.requirements.map((requirement) => ({ requirements: [requirement], nothing: false }));

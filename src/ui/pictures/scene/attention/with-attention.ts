@@ -4,8 +4,8 @@ import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { matchesSelector } from '../../../../sim/k8s/api/selector.ts';
 import { SECOND } from '../../../../sim/lib/units.ts';
-import type { LastCommand, Mark } from '../../subject/last-command.ts';
-import type { Subject } from '../../subject/subject.ts';
+import type { Mark } from '../../subject/last-command.ts';
+import { commandOfStep, type Subject } from '../../subject/subject.ts';
 import type { ClusterScene } from '../cluster-scene.ts';
 import { drawnThingsOf } from '../drawn-things.ts';
 import { mentionsIn } from './mentions.ts';
@@ -26,18 +26,12 @@ export function withAttention<Scene extends ClusterScene>(scene: Scene, subject:
     changed: keys.filter((key) => isRecent(command?.changed.get(key), world)),
     named: [...new Set(mentions.flatMap((mention) => mention.keys))],
     mentions,
-    ...pickedBy(command?.selection, things, subject),
+    ...pickedBy(command, things, subject),
   };
   // A selector makes the labels the most useful detail.
   const wantsLabels = attention.picked.length > 0 && !scene.askedDetails.includes('label');
   const others = scene.furtherDetails.filter((kind) => kind !== 'label');
   return { ...scene, attention, furtherDetails: wantsLabels ? ['label', ...others] : scene.furtherDetails };
-}
-
-/** A new step ends the light of the last command. A look into the past may be at a time before that step. */
-function commandOfStep({ focus, lastCommand: last, world }: Subject): LastCommand | undefined {
-  const beganAtUs = focus?.stepBeganAtUs ?? 0;
-  return last && (last.atUs >= beganAtUs || world.now < beganAtUs) ? last : undefined;
 }
 
 /** The same command would no longer return an object that is gone, was replaced under its name, or has lost the labels. */

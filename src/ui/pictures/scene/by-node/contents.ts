@@ -54,9 +54,10 @@ export function contentsOf(subject: Subject, callers: readonly Caller[]): Conten
   const showsAll = !focus || isStage || namedOf(subject).length === 0 || named.length + pods.length === 0;
   // The talk and the first screen are about the components, and name no object but their website's Service.
   const showsObjects = !isStage || focus?.lesson.demo !== undefined;
+  const isVisitor = (target: string) => callers.some(({ visitor }) => visitor.key === target);
   const [entrances, objects] = [
     entrancesOf(subject, callers, chosen),
-    showsObjects ? objectsOf(subject, ofChosen) : [],
+    showsObjects ? objectsOf(subject, ofChosen).filter((target) => !isVisitor(target)) : [],
   ];
   return {
     pods: [...new Set([...(showsAll ? all(world, 'Pod').filter(isOfUsers) : []), ...pods])],

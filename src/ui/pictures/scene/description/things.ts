@@ -126,6 +126,8 @@ function factOf(words: DescriptionWords, { kind, name, value }: Detail): string 
       return words.address(pair(' '));
     case 'container':
       return `${words.container(name)}${value && ` (${value})`}`;
+    case 'field':
+      return pair(': ');
     case 'file':
       return `${words.file(name)}${value && ` ${words.quoted(value)}`}`;
     case 'label':

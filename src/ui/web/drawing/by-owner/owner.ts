@@ -1,5 +1,6 @@
 /** A workload is a box around what it owns: its pods, or its ReplicaSets or Jobs with theirs. */
 import { isFault, type Owner, type PodCount, type Pods } from '../../../pictures/facts/thing.ts';
+import { isAboutPicking } from '../../../pictures/scene/cluster-scene.ts';
 import { stateWords } from '../../frame/drawing.ts';
 import { boxPiece, marginOf, titlePiece } from '../shapes/card.ts';
 import { type Context, hueOf, outlineOf } from '../shapes/context.ts';
@@ -68,10 +69,15 @@ function linePiece(context: OwnerContext, owner: Owner, most: number): Piece {
   return enclosed(padded(tiers === 'layers' ? narrow : whole, 7, 3), outlineOf(context, owner, 'card'));
 }
 
-function isNested({ form, scene: { attention, notes } }: OwnerContext, { owners }: Owner, room: OwnerRoom): boolean {
+function isNested(
+  { form, scene: { askedDetails, attention, notes } }: OwnerContext,
+  { owners }: Owner,
+  room: OwnerRoom,
+): boolean {
   const isPointedAt = ({ key }: Owner) => attention.named.includes(key) || notes.some(({ at }) => at === key);
   // Beside a setting or a volume, the hues of the pods tell their revisions.
-  const isWorthIt = room.isSubject || (owners.length > 1 && !room.isListed) || owners.some(isPointedAt);
+  const isSubject = room.isSubject && !isAboutPicking(askedDetails);
+  const isWorthIt = isSubject || (owners.length > 1 && !room.isListed) || owners.some(isPointedAt);
   return form.owners === 'nested' && owners.length > 0 && isWorthIt;
 }
 

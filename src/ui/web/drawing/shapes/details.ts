@@ -38,7 +38,7 @@ export function detailsPiece(context: Context, thing: Thing, most: number, align
     }),
   );
   const more = leftOut > 0 ? text(drawingWords[context.scene.language].more(leftOut), 'text') : nothing;
-  return stack([...pieces, more], 3, alignment);
+  return stack([...pieces, more], 3, thing.shape === 'file' ? 0 : alignment);
 }
 
 /** A state in words. Only trouble has a colour, and with it a sign. */
@@ -83,6 +83,8 @@ function detailPiece(context: Context, detail: Detail, { alignment, isFirstOfKin
       const image = context.isTight || value === name ? nothing : code(value, 'quiet');
       return onChip(padded(stack([main(name), image, remark], 0), 7, 2), 'container', health);
     }
+    case 'field':
+      return stack([main(`${name}: ${value}`), remark], 0, 0);
     case 'file':
       return onChip(padded(parts(main(name), code(value), remark), 7, 3), 'file', health);
     case 'resource': {
