@@ -3,7 +3,7 @@ track: basics
 level: 1
 mode: learn
 prerequisites: [inside-a-pod]
-minutes: 7
+minutes: 8
 concepts: [manifest, YAML, Pod]
 skills: [manifests]
 certs: [KCNA/core-concepts, CKAD/images, CKAD/debugging]
@@ -18,11 +18,19 @@ world:
   files: [cache.yaml, menu.yaml]
 picture: [file/cache.yaml, pod/cache, containers]
 premises:
+  applied:
+    like: { target: pod/cache, has: { spec: { containers: [{ image: "redis:7" }] } } }
+    and: [{ manifest: { path: /root/cache.yaml, target: pod/cache, applied: true } }]
+  differs: { exists: pod/cache, not: [{ manifest: { path: /root/cache.yaml, target: pod/cache, applied: true } }] }
   stuck: { like: { target: pod/menu, has: { status: { phase: Pending } } } }
 steps:
   - { id: read }
-  - { id: apply }
+  - id: apply
+    controls: [{ at: file/cache.yaml, en: Apply, es: Aplicar, run: kubectl apply -f cache.yaml }]
+  - { id: differ, premise: applied }
+  - { id: again, premise: differs }
   - id: write
+    controls: []
     picture: [file/web.yaml, pod/web, containers]
     goals: [written]
     solution:

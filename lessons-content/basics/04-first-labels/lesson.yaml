@@ -23,8 +23,11 @@ premises:
   gone: { objects: { kind: pods, where: { metadata: { name: menu } }, count: 0 } }
 steps:
   - { id: labels, premise: four }
-  - { id: select, premise: four }
+  - id: select
+    premise: four
+    controls: [{ at: pod/web, en: -l env=prod, es: -l env=prod, run: kubectl get pods -l env=prod }]
   - id: label
+    controls: []
     goals: [labelled]
     solution: ["kubectl label pod cache app=cache env=prod"]
     decoys: [["kubectl label pod cache app=cache"]]

@@ -16,16 +16,18 @@ needs:
 world:
   cluster: small
   manifests: [menu.yaml]
-picture: [path, deployment/menu, nodes]
+picture: [deployment/menu]
 premises:
   two: { object: { target: deployment/menu, path: spec.replicas, equals: "2" } }
-  busy: { object: { target: deployment/web, path: spec.replicas, equals: "5" } }
+  serving: { like: { target: deployment/menu, has: { spec: { replicas: { $atLeast: 1 } } } } }
   web: { exists: deployment/web }
   closed: { object: { target: deployment/web, path: spec.replicas, equals: "0" } }
 steps:
   - { id: see, premise: two }
+  - { id: more, premise: two, controls: [deployment/menu] }
   - id: create
-    picture: [path, deployment/web, nodes]
+    picture: [deployment/web]
+    controls: []
     goals: [three]
     solution: ["kubectl create deployment web --image=nginx:1.27 --replicas=3"]
     decoys: [["kubectl create deployment web --image=nginx:1.27"], ["for n in 1 2 3; do kubectl run web-$n --image=nginx:1.27 -l app=web; done"]]
@@ -33,12 +35,13 @@ steps:
     goals: [five]
     solution: ["kubectl scale deployment web --replicas=5"]
     decoys: [["for n in 1 2; do kubectl run web-$n --image=nginx:1.27 -l app=web; done"]]
-  - { id: predict, premise: busy, ask: { options: [gone, same, new], answer: new, observeAt: delete } }
-  - { id: delete, premise: busy }
-  - { id: zero, premise: web }
+  - { id: predict, premise: serving, picture: [deployment/menu], ask: { options: [gone, same, new], answer: new, observeAt: delete } }
+  - { id: delete, premise: serving, controls: [deployment/menu] }
+  - { id: zero, premise: web, picture: [deployment/web], controls: [deployment/web] }
   - id: fix
     premise: closed
-    picture: [path, deployment/web, deployment/menu, nodes]
+    picture: [deployment/web, deployment/menu]
+    controls: []
     goals: [open]
     marks: { at: deployment/web, en: asks for 0 replicas, es: pide 0 réplicas }
   - { id: debrief }

@@ -15,6 +15,10 @@ spec:
       containers:
       - name: menu
         image: cafe/menu:1.0
+        readinessProbe:
+          tcpSocket: { port: 5000 }
+          initialDelaySeconds: 4
+          periodSeconds: 1
 ---
 apiVersion: v1
 kind: Service

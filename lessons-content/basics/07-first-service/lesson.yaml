@@ -3,7 +3,7 @@ track: basics
 level: 1
 mode: learn
 prerequisites: [rolling-update]
-minutes: 7
+minutes: 8
 concepts: [Service, selector, endpoints]
 skills: [services]
 certs: [CKA/service-types, CKAD/services, KCNA/networking]
@@ -29,18 +29,21 @@ premises:
   empty: { exists: service/web, not: [{ endpoints: { target: service/web, of: [deployment/web] } }] }
 steps:
   - { id: see, premise: menu }
-  - { id: call, premise: [menu, client] }
+  - id: call
+    premise: [menu, client]
+    controls: [{ at: pod/client, en: Call, es: Llamar, run: kubectl exec client -- curl -sS menu }]
+  - { id: replace, premise: menu, controls: [deployment/menu] }
   - id: expose
+    controls: []
     picture: [pod/client, service/web, addresses]
     goals: [exposed]
     solution: ["kubectl expose deployment web --port=80 --target-port=8080"]
     decoys: [["kubectl expose deployment web --port=80"], ["kubectl expose deployment menu --name=web --port=80 --target-port=5000"]]
-  - { id: endpoints, premise: [web, client] }
+  - { id: endpoints, premise: [web, client], picture: [pod/client, service/web, labels] }
   - { id: predict, premise: [web, client], ask: { options: [refused, keeps, empty], answer: empty, observeAt: tidy, shownBy: ["Failed to connect"] } }
-  - { id: tidy, premise: [web, client], picture: [pod/client, service/web, addresses] }
+  - { id: tidy, premise: [web, client] }
   - id: fix
     premise: empty
-    symptomOnly: true
     goals: [back]
     marks: { at: service/web, en: no pod has app=website, es: ninguno tiene app=website }
   - { id: debrief }

@@ -16,7 +16,7 @@ world:
   cluster: |
     workers: 1
     images:
-      cafe/menu:1.0: { listens: [5000], logs: [listening on port 5000], http: { /: "espresso, tea, cake\n" } }
+      cafe/menu:1.0: { listens: [5000], logs: [listening on port 5000], http: { /: "espresso, tea\n" } }
   manifests: [menu.yaml, board.yaml]
   files: [recreate.sh, rename.sh]
 picture: [dns, service/menu, addresses]
@@ -24,16 +24,21 @@ premises:
   both: { exists: service/menu, and: [{ exists: deployment/board }] }
   named: { like: { target: deployment/board, has: { spec: { template: { spec: { containers: [{ env: [{ name: MENU_URL, value: { $has: menu } }] }] } } } } } }
 steps:
-  - { id: name, premise: both }
-  - { id: board, premise: both, picture: [env/board/MENU_URL, addresses] }
+  - id: name
+    premise: both
+    controls: [{ at: dns, en: Ask, es: Preguntar, run: kubectl exec deployment/board -- nslookup menu }]
+  - { id: board, premise: both, picture: [env/board/MENU_URL, addresses], controls: [] }
   - id: change
     goals: [by-name]
     solution: ["sed -i 's/10.96.0.50/menu/' board.yaml", "kubectl apply -f board.yaml"]
     decoys: [["sed -i 's/10.96.0.50/menu:5000/' board.yaml", "kubectl apply -f board.yaml"]]
   - { id: predict, premise: named, ask: { options: [works, restart, edit], answer: works, observeAt: recreate, shownBy: [espresso] } }
-  - { id: recreate, premise: named }
-  - { id: rename, premise: named }
+  - id: recreate
+    premise: named
+    controls: [{ at: service/menu, en: Recreate, es: Recrear, run: sh recreate.sh }]
+  - { id: rename, premise: named, picture: [env/board/MENU_URL, addresses], controls: [] }
   - id: fix
+    symptomOnly: true
     goals: [again]
     marks: { at: deployment/board, en: Service was renamed, es: Service renombrado }
   - { id: debrief }

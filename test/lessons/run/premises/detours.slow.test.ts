@@ -29,7 +29,7 @@ const detours: [id: string, stepId: string, detour: string][] = [
   ['silent-node', 'taint', 'sleep 310'],
   ['kubelet', 'fix', 'ssh node-2 reboot; sleep 60'],
   ['first-labels', 'predict', 'kubectl label pod menu env=prod --overwrite'],
-  ['first-deployment', 'predict', 'kubectl scale deployment web --replicas=2'],
+  ['first-deployment', 'predict', 'kubectl scale deployment menu --replicas=0'],
 ];
 
 test.each(sweep(detours, oneIn(4)))('%s notices at %s: %s', { timeout: 300_000 }, async (id, stepId, detour) => {
