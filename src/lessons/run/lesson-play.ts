@@ -9,6 +9,7 @@ import type { Prepared } from '../start/prepare.ts';
 import type { CommandProgress, LineWork } from './line-work.ts';
 import type { Moment } from './moments/moment.ts';
 import type { OwnCause } from './own-cause.ts';
+import type { AdviceKind } from './advice-keys.ts';
 import type { RunState, SavedRun } from './run-state.ts';
 import type { Standing } from './standing.ts';
 import type { Watchers } from './watchers.ts';
@@ -62,7 +63,7 @@ export interface LessonPlay {
   /** Runs the changes of a speaker. They are not the learner's, and at an open task they count as a solution that was shown. */
   demonstrate(change: () => void): void;
   /** Records a remark that has supplied a part of a command as a hint. The lesson's own hints stay as they are. */
-  noteAdvice(): void;
+  noteAdvice(kind: AdviceKind): void;
   /** Call before the shell runs a line that the tutor has written for the learner, which then proves no skill. */
   noteOffer(line: string): void;
   /** Records whether this step has found the cluster that it expects. */

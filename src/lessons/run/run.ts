@@ -19,6 +19,7 @@ import { lookAhead } from '../goals/predict-goals.ts';
 import type { Prepared } from '../start/prepare.ts';
 import { commandsEqualTo } from '../texts/same-command.ts';
 import { Activity, type KeptActivity, type RecordedCommand } from './activity.ts';
+import { type AdviceKind, keyOfAdvice } from './advice-keys.ts';
 import { type BegunLine, StepWork } from './commands/step-work.ts';
 import {
   allHold,
@@ -213,9 +214,9 @@ export class Run implements LessonPlay {
     return true;
   }
 
-  noteAdvice(): void {
+  noteAdvice(kind: AdviceKind): void {
     this.#change((draft) => {
-      draft.hints.push(`remark ${draft.hints.length + 1}`);
+      draft.hints.push(keyOfAdvice(kind, draft.hints));
     });
   }
 

@@ -3,6 +3,7 @@
 import { isRecord } from '../../sim/lib/is-record.ts';
 import type { Grade } from '../exam/grade.ts';
 import type { Sitting } from '../exam/sitting.ts';
+import { requestedHints } from '../run/advice-keys.ts';
 
 const KINDS = ['drill', 'prediction', 'repair', 'incident', 'lesson', 'exam'] as const;
 const OUTCOMES = ['unaided', 'hint', 'offered', 'solution', 'wrong', 'skipped'] as const;
@@ -49,6 +50,11 @@ const KEPT_PER_SKILL = 30;
 
 export function isMiss({ outcome }: Pick<Attempt, 'outcome'>): boolean {
   return outcome === 'wrong' || outcome === 'solution' || outcome === 'skipped';
+}
+
+/** Whether its only recorded help is remarks that the learner did not ask for. */
+export function hasOnlyRemarks({ hints = [], isCauseNamed }: Pick<Attempt, 'hints' | 'isCauseNamed'>): boolean {
+  return hints.length > 0 && requestedHints(hints).length === 0 && !isCauseNamed;
 }
 
 /** @returns the oldest first, without the entries that this version does not understand */

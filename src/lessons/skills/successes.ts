@@ -1,11 +1,11 @@
 /** What went well on a day of practice, skill by skill. */
-import { type Attempt, isMiss } from './attempt.ts';
+import { type Attempt, hasOnlyRemarks, isMiss } from './attempt.ts';
 import { type Learner, standingsOf } from './learner.ts';
 import { afterAttempt, dayOf, isProved } from './memory.ts';
 import type { Skill } from './skill.ts';
 
-/** The best first. `better`: it needed less help than last time. `nearlySolid`: one more exercise, on another day, makes it solid. */
-export const SUCCESSES = ['solid', 'better', 'nearlySolid', 'unaided', 'predicted', 'withHint'] as const;
+/** The best first. `better`: it needed less help than last time. `nearlySolid`: one more exercise, on another day, makes it solid. `solved`: with remarks that nobody asked for. */
+export const SUCCESSES = ['solid', 'better', 'nearlySolid', 'unaided', 'predicted', 'solved', 'withHint'] as const;
 export type Success = (typeof SUCCESSES)[number];
 
 export interface PractisedSkill {
@@ -30,12 +30,13 @@ export function practisedToday(before: Learner, after: Learner, nowMs: number): 
 
 function successOf(attempt: Attempt, { id }: Skill, { attempts, memories }: Learner): Success | undefined {
   if (scoreOf(attempt) === 0) return undefined;
-  if (attempt.kind === 'prediction') return attempt.outcome === 'unaided' ? 'predicted' : 'withHint';
+  const helped = hasOnlyRemarks(attempt) ? 'solved' : 'withHint';
+  if (attempt.kind === 'prediction') return attempt.outcome === 'unaided' ? 'predicted' : helped;
   const previous = attempts
     .slice(0, attempts.indexOf(attempt))
     .findLast(({ kind, skills }) => kind !== 'lesson' && skills.includes(id));
   if (previous && scoreOf(previous) < scoreOf(attempt)) return 'better';
-  if (attempt.outcome === 'hint') return 'withHint';
+  if (attempt.outcome === 'hint') return helped;
   const memory = memories.get(id);
   const another = { ...attempt, id: `not ${attempt.id}` };
   const isNear = memory && !isProved(memory) && isProved(afterAttempt(memory, another, dayOf(attempt.at) + 1, true));

@@ -280,11 +280,12 @@ describe('help', () => {
 
   test('from why and from remarks is recorded, but not once the lesson is solved', async () => {
     const { run, create } = fakeRun(ONE_TASK);
-    run.noteAdvice();
+    run.noteAdvice('remark');
+    run.noteAdvice('answer');
     run.nameCause('early');
     await create('a');
     run.nameCause('late');
-    expect(run.state).toMatchObject({ hints: ['remark 1'], cause: 'early' });
+    expect(run.state).toMatchObject({ hints: ['remark 1', 'answer 2'], cause: 'early' });
   });
 
   test.each([

@@ -163,6 +163,7 @@ test.each<[string, Attempt[], unknown[]]>([
   ['a lesson', [lesson('lesson-a', 0, 'unaided')], []],
   ['offered commands', [attempt('a1', 0, 'offered')], [undefined]],
   ['an answer with help', [guess(0, 'hint')], ['withHint']],
+  ['a remark that nobody asked for', [{ ...attempt('a1', 0, 'hint'), hints: ['remark 1'] }], ['solved']],
   ['a second hint', [attempt('a1', -1, 'hint'), attempt('a2', 0, 'hint')], ['withHint']],
   [
     'a success after misses in a lesson and in another skill',

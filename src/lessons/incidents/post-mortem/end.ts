@@ -3,6 +3,7 @@
 import type { World } from '../../../sim/cluster/world.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
+import { requestedHints } from '../../run/advice-keys.ts';
 import type { Edit } from '../../run/moments/edit.ts';
 import type { Repair } from '../../run/moments/moment.ts';
 import { shortName } from '../../run/moments/target.ts';
@@ -47,7 +48,7 @@ export function endOf(
   return {
     atUs,
     requestsLost: requestsLost(world, beganAtUs),
-    help: isSolutionShown || cause !== undefined ? 'solution' : hints.length || 'none',
+    help: isSolutionShown || cause !== undefined ? 'solution' : requestedHints(hints).length || 'none',
     course,
   };
 }

@@ -1,6 +1,6 @@
 /** “I know some Kubernetes”: tasks that find the learner's level, as a series. */
 
-import type { Attempt } from '../../../../lessons/skills/attempt.ts';
+import { type Attempt, hasOnlyRemarks } from '../../../../lessons/skills/attempt.ts';
 import { DAY_MINUTES } from '../../../../lessons/skills/day.ts';
 import {
   nextPlacementTask,
@@ -48,9 +48,11 @@ export function placementSeries(
       return task && minutesSpent(done, nowMs()) + task.minutes <= DAY_MINUTES ? task : undefined;
     },
     count: () => PLACEMENT_TASKS,
-    counted({ outcome }, language) {
+    counted(attempt, language) {
+      const { outcome } = attempt;
       const { outcomes, placement } = practiceWords[language];
       if (outcome === 'unaided') return outcomes.unaided;
+      if (outcome === 'hint' && hasOnlyRemarks(attempt)) return placement.corrected;
       return outcome === 'skipped' ? placement.skipped : placement.helped;
     },
     keep(done) {

@@ -1,6 +1,6 @@
 /** The exercises of the day, of one skill or of the hardening path, as a series. */
 
-import type { Attempt } from '../../../../lessons/skills/attempt.ts';
+import { type Attempt, hasOnlyRemarks } from '../../../../lessons/skills/attempt.ts';
 import { daysUntilPractice, type PlannedExercise, planHardening, planSkill } from '../../../../lessons/skills/day.ts';
 import { type Learner, learnerOf } from '../../../../lessons/skills/learner.ts';
 import { dayOf } from '../../../../lessons/skills/memory.ts';
@@ -79,8 +79,10 @@ function beforeToday(progress: Progress, { learner, nowMs, skills }: SkillsOverv
   return learnerOf({ ...progress, learner: { attempts } }, skills, nowMs);
 }
 
-function verdictOn({ isCauseNamed, kind, outcome }: Attempt, language: Language): string {
+function verdictOn(attempt: Attempt, language: Language): string {
+  const { isCauseNamed, kind, outcome } = attempt;
   const words = practiceWords[language];
+  if (outcome === 'hint' && hasOnlyRemarks(attempt)) return words.solved;
   if (kind === 'prediction') return outcome === 'unaided' ? words.rightAnswer : words.outcomes[outcome];
   return outcome === 'solution' && isCauseNamed ? words.causeNamed : words.outcomes[outcome];
 }

@@ -14,6 +14,8 @@ const english = {
   viewIsHelp: 'This view does the looking for you, so it counts as help. Ask for it again to open it.',
   rightAnswer: '**✓ Right, without help.**',
   causeNamed: '**○ `why` named the cause, so this needs another try.**',
+  /** With remarks that the learner did not ask for. */
+  solved: '**✓ Solved.**',
   outcomes: {
     unaided: '**✓ Solved without help.**',
     hint: '**◐ Done, with some help.**',
@@ -41,6 +43,7 @@ const english = {
       nearlySolid: 'Solved without help, and one step from solid',
       unaided: 'Solved without help',
       predicted: 'Predicted right',
+      solved: 'Solved',
       withHint: 'Solved with a hint',
     } satisfies Record<Success, string>,
     workedOn: (skills: string) => `You found what to work on: ${skills}. The next try is usually easier.`,
@@ -72,6 +75,7 @@ const english = {
     yourTurn: 'Type a command, or `skip` if you do not know this one.',
     dontKnow: "I don't know this one",
     skipped: '**○ Skipped.** A lesson teaches this.',
+    corrected: '**◐ Solved.** The tutor supplied a part of the command, so its lesson stays on your route.',
     helped: '**◐ With help, this does not count as known.**',
     result: 'Where to begin',
     shown: 'You solved these without help:',
@@ -100,6 +104,7 @@ const spanish: PracticeWords = {
   viewIsHelp: 'Esta vista mira por ti, así que cuenta como ayuda. Pídela otra vez para abrirla.',
   rightAnswer: '**✓ Correcto, y sin ayuda.**',
   causeNamed: '**○ `why` dio la causa, así que hará falta otro intento.**',
+  solved: '**✓ Resuelto.**',
   outcomes: {
     unaided: '**✓ Resuelto sin ayuda.**',
     hint: '**◐ Hecho, con algo de ayuda.**',
@@ -126,6 +131,7 @@ const spanish: PracticeWords = {
       nearlySolid: 'Sin ayuda, y a un paso de quedar firme',
       unaided: 'Resuelto sin ayuda',
       predicted: 'Predicción acertada',
+      solved: 'Resuelto',
       withHint: 'Resuelto con una pista',
     },
     workedOn: (skills) => `Ya sabes qué practicar: ${skills}. El próximo intento suele ser más fácil.`,
@@ -156,6 +162,7 @@ const spanish: PracticeWords = {
     yourTurn: 'Escribe un comando, o `saltar` si esta no la sabes.',
     dontKnow: 'Esta no la sé',
     skipped: '**○ La saltaste.** Hay una lección que lo enseña.',
+    corrected: '**◐ Resuelta.** El tutor puso parte del comando, así que su lección sigue en tu ruta.',
     helped: '**◐ Con ayuda, no cuenta como sabida.**',
     result: 'Por dónde empezar',
     shown: 'Esto lo resolviste sin ayuda:',

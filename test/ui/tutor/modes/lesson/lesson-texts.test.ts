@@ -158,7 +158,9 @@ test.each([
   [{}, ''],
   [{ fix: 'typed' }, 'You typed the fix yourself, unaided.'],
   [{ fix: 'typed', hints: ['a', 'b'] }, 'You typed the fix yourself, with 2 hints.'],
-  [{ fix: 'typed', outcome: 'hint' }, 'You typed the fix yourself, with a hint.'],
+  [{ fix: 'typed', outcome: 'hint' }, 'You typed the fix yourself.'],
+  [{ fix: 'typed', outcome: 'hint', hints: ['remark 1', 'remark 2'] }, 'You typed the fix yourself, unaided.'],
+  [{ fix: 'typed', outcome: 'hint', hints: ['remark 1', 'answer 2'] }, 'You typed the fix yourself, with a hint.'],
   [{ fix: 'typed', isCauseNamed: true }, 'You typed the fix yourself, after `why`.'],
   [{ fix: 'offered' }, 'The lesson gave you the commands.'],
   [{ fix: 'typed', kind: 'incident' }, ''],
@@ -169,9 +171,11 @@ test.each([
   expect(ending(attempt)).toBe(sentence && `**This time.** ${sentence}`);
 });
 
-test('the end counts skipped questions but no unmarked one, and names the route except after a demo', () => {
-  const steps = [{}, { ask: {} }, { ask: {} }, { ask: {} }, { ask: {} }];
-  const answers = { a: { isRight: true }, b: { isRight: false }, c: {} };
+test('the end counts skipped questions but no unmarked one and no prediction, and names the route except after a demo', () => {
+  const guess = { id: 'guess', ask: { evidence: [] } };
+  const steps = [{}, guess, ...[...'abcd'].map((id) => ({ id, ask: { evidence: ['0/0'] } }))];
+  const answers = { a: { isRight: true }, b: { isRight: false }, c: {}, guess: { isRight: false } };
+  expect(ending({ answers }, { steps: [guess] })).toBe('');
   expect(ending({ answers }, { steps })).toBe('**This time.** Right answers: 1\u00a0of\u00a03.');
   const own = [solved('tiny', { track: 'mine' })];
   expect([ending({}, {}, own), ending({}, { demo: {} }, own)]).toEqual([

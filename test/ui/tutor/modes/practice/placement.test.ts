@@ -35,6 +35,7 @@ test('only a task without help counts, and no task leads to its lesson', () => {
     words.helped,
     false,
   ]);
+  expect(series.counted({ ...attemptOn('logs', 'hint'), hints: ['remark 1'] }, 'en')).toBe(words.corrected);
 });
 
 test('the placement saves the lessons that may be skipped, and where to begin', () => {

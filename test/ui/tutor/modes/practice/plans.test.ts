@@ -87,6 +87,7 @@ test.each<[Partial<Attempt>, object, string]>([
     { dueInDays: 1 },
     '**◐ Done, with some help.** “Skill logs” comes back tomorrow.',
   ],
+  [{ outcome: 'hint', hints: ['remark 1'] }, { dueInDays: 1 }, '**✓ Solved.** “Skill logs” comes back tomorrow.'],
   [{}, { dueInDays: 2, state: 'solid' }, '**✓ Solved without help.** “Skill logs” is solid, and comes back in 2 days.'],
 ])('the result %j of a skill with %j counts as %s', (result, standing, sentence) => {
   const standings = overviewAfter([]).standings.map((each) => ({ ...each, ...standing }));

@@ -226,12 +226,9 @@ export class Coach implements Watcher<CoachedLine> {
     const isStuck = hasFailed && hasHints && memory.failuresInARow === stuckAfter && !advice.namesHintWord;
     this.#tell(shell, memory, isStuck ? `${advice.markdown} ${coachWords[language].stuck}` : advice.markdown, true);
     const { lesson } = this.#tutor.state;
-    if (
-      lesson?.kind === 'do' &&
-      !lesson.isStepDone &&
-      isHint(advice, situation, isSentence(situation.line), memory.stepLines)
-    )
-      this.#host.run()?.noteAdvice();
+    const isQuestion = isSentence(situation.line);
+    if (lesson?.kind === 'do' && !lesson.isStepDone && isHint(advice, situation, isQuestion, memory.stepLines))
+      this.#host.run()?.noteAdvice(isQuestion && advice.isAnswer ? 'answer' : 'remark');
   }
 
   /** Explains the states that had to wait for an answer, or the state that a goal names. */

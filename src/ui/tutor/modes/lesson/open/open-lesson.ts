@@ -2,6 +2,7 @@
 
 import { type Lesson, newTermsByStep } from '../../../../../lessons/format/lesson/lesson.ts';
 import { seedOf } from '../../../../../lessons/format/lesson/seeds.ts';
+import type { AdviceKind } from '../../../../../lessons/run/advice-keys.ts';
 import type { LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
 import { type Recheck, runRecheck } from '../../../../../lessons/run/recheck.ts';
 import { commandsBeforeAnswer } from '../../../../../lessons/run/script/demonstration.ts';
@@ -205,8 +206,8 @@ export class OpenLesson {
   }
 
   /** Call when a remark of the coach has supplied a part of a command, which counts as a hint. */
-  noteAdvice(): void {
-    this.#run.noteAdvice();
+  noteAdvice(kind: AdviceKind = 'remark'): void {
+    this.#run.noteAdvice(kind);
     this.#records.noticeHelp();
   }
 

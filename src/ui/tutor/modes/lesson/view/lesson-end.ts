@@ -1,6 +1,8 @@
 /** What the end of a lesson says about this play: what was unaided, which skill comes back when, and how far the route is done. */
 
 import type { Lesson } from '../../../../../lessons/format/lesson/lesson.ts';
+import { requestedHints } from '../../../../../lessons/run/advice-keys.ts';
+import { isHypothesis } from '../../../../../lessons/run/verdicts.ts';
 import type { Attempt } from '../../../../../lessons/skills/attempt.ts';
 import type { SkillStanding } from '../../../../../lessons/skills/learner.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
@@ -18,13 +20,10 @@ export function describeEnd(
 ): string {
   const route = !demo && routeOf(lessons, language, attempt.id);
   const words = lessonEndWords[language];
-  const answers = Object.values(attempt.answers ?? {});
-  // A skipped question was asked too. One that the cluster did not bear out has no right answer.
-  const asked = steps.filter(({ ask }) => ask).length - answers.filter(({ isRight }) => isRight === undefined).length;
   const sentences = [
     // The post-mortem of an incident names the help itself.
     attempt.kind === 'lesson' ? describeFix(attempt, language) : '',
-    asked > 0 ? words.answers(answers.filter(({ isRight }) => isRight).length, asked) : '',
+    describeAnswers(steps, attempt, language),
     describeReturn(attempt, standings, language),
     route ? `**${route.label}.**` : '',
   ].filter((sentence) => sentence !== '');
@@ -39,10 +38,20 @@ function withWholeCounts(text: string): string {
 function describeFix({ fix, hints = [], isCauseNamed, outcome }: Attempt, language: Language): string {
   const words = lessonEndWords[language];
   if (fix !== 'typed') return fix === undefined ? '' : words[fix];
-  if (hints.length > 0) return words.withHints(hints.length);
+  const { length } = requestedHints(hints);
+  if (length > 0) return words.withHints(length);
   if (isCauseNamed) return words.withWhy;
-  // Help from an earlier visit is not listed.
-  return outcome === 'hint' ? words.withHints(1) : words.unaided;
+  // Help from an earlier visit is not listed, so nobody knows whether the learner asked for it.
+  return outcome === 'hint' && hints.length === 0 ? words.typed : words.unaided;
+}
+
+/** A prediction is a guess about something that has not been taught yet, so only hypotheses are scored. */
+function describeAnswers(steps: Lesson['steps'], attempt: Attempt, language: Language): string {
+  const answers = steps.filter(({ ask }) => ask && isHypothesis(ask)).map(({ id }) => attempt.answers?.[id]);
+  // A skipped question was asked too. One that the cluster did not bear out has no right answer.
+  const asked = answers.filter((answer) => answer === undefined || answer.isRight !== undefined);
+  const right = asked.filter((answer) => answer?.isRight);
+  return asked.length > 0 ? lessonEndWords[language].answers(right.length, asked.length) : '';
 }
 
 /** A day has room for few exercises, so only what tomorrow's plan is sure to have gets a date. */

@@ -3,6 +3,7 @@ import type { Bilingual } from '../../../../../sim/lib/language.ts';
 
 const en = {
   heading: 'This time.',
+  typed: 'You typed the fix yourself.',
   unaided: 'You typed the fix yourself, unaided.',
   withHints: (count: number) => `You typed the fix yourself, with ${count > 1 ? `${count} hints` : 'a hint'}.`,
   withWhy: 'You typed the fix yourself, after `why`.',
@@ -18,6 +19,7 @@ const en = {
 
 const es: typeof en = {
   heading: 'Esta vez.',
+  typed: 'Escribiste tú el arreglo.',
   unaided: 'Escribiste tú el arreglo, sin ayuda.',
   withHints: (count) => `Escribiste tú el arreglo, con ${count > 1 ? `${count} pistas` : 'una pista'}.`,
   withWhy: 'Escribiste tú el arreglo, después de `why`.',
