@@ -19,34 +19,47 @@ const restMs = 16;
 const denseSeconds = 10;
 const judgeEverySeconds = 5;
 
+/** Goal → the virtual time at which it will be met. Goals that will not are left out. */
+export type ExpectedGoals = Readonly<Record<string, number>>;
+
 /**
- * @param isWanted  false once the learner does something, which makes the result useless
- * @returns virtual time at which each goal will be met; goals that will not are left out
+ * @param isWanted    false once the learner does something, which makes the result useless
+ * @param onExpected  gets the other goals before a judge has its result, which may take longer than the wait itself
  */
 export async function lookAhead(
   world: World,
   lesson: Pick<Lesson, 'goals' | 'weak'>,
   isWanted: () => boolean | Promise<boolean>,
-): Promise<Readonly<Record<string, number>>> {
-  const { goals } = lesson;
+  onExpected: (expected: ExpectedGoals) => void = () => {},
+): Promise<ExpectedGoals> {
+  const goals = Object.entries(lesson.goals);
+  const judged = goals.filter(([, { predicate }]) => predicate.kind === 'judged');
+  const others = goals.filter((goal) => !judged.includes(goal));
   const { gateway, world: copy } = enter(world.fork());
   const end = copy.now + longestSeconds * SECOND;
-  const isJudged = Object.values(goals).some(({ predicate }) => predicate.kind === 'judged');
-  const denseUntil = isJudged ? copy.now + denseSeconds * SECOND : end;
+  const denseUntil = judged.length > 0 ? copy.now + denseSeconds * SECOND : end;
   const since = new Map<string, number>();
   const hasHeld = ([id, { stableForSeconds }]: [string, Goal]) =>
     copy.now - (since.get(id) ?? copy.now) >= Math.max(1, stableForSeconds) * SECOND;
-  while (copy.now < end && !Object.entries(goals).every(hasHeld) && (await isWanted())) {
-    await run(copy, copy.now + (copy.now < denseUntil ? 1 : judgeEverySeconds) * SECOND);
-    for (const id of Object.keys(goals)) {
-      if (!(await isWanted())) return {};
+  const expected = () => Object.fromEntries(goals.filter(hasHeld).map(([id]) => [id, since.get(id) ?? copy.now]));
+  const checkAll = async (some: typeof goals) => {
+    for (const [id] of some) {
+      if (!(await isWanted())) return;
       if (!(await checkGoal(lesson, id, (predicate) => checkByRequest(gateway, predicate))).met) since.delete(id);
       else if (!since.has(id)) since.set(id, copy.now);
     }
+  };
+  while (copy.now < end && !goals.every(hasHeld) && (await isWanted())) {
+    await run(copy, copy.now + (copy.now < denseUntil ? 1 : judgeEverySeconds) * SECOND);
+    await checkAll(others);
+    // A judge refuses a repair until the other goals are met, and asking it costs most of the time.
+    if (others.some(([id]) => !since.has(id))) for (const [id] of judged) since.delete(id);
+    else {
+      if (judged.length > 0 && others.every(hasHeld) && (await isWanted())) onExpected(expected());
+      await checkAll(judged);
+    }
   }
-  if (!(await isWanted())) return {};
-  const coming = Object.entries(goals).filter(hasHeld);
-  return Object.fromEntries(coming.map(([id]) => [id, since.get(id) ?? copy.now]));
+  return (await isWanted()) ? expected() : {};
 }
 
 async function run(copy: World, until: number): Promise<void> {

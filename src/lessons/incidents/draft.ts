@@ -51,14 +51,25 @@ function drawnCause(cause: Cause, system: System, random: RandomStream): Cause {
   return { ...rest, ...onset, ...watched, breaks: whole(breaks), look: whole(look), cure: cure.map(whole) };
 }
 
-/** @param attempt  from 0. @returns undefined if the catalogue has no cause for this plan */
-export function draftOf(whole: Catalogue, plan: IncidentPlan, attempt: number): Draft | undefined {
+function rankingOf(whole: Catalogue, plan: IncidentPlan, attempt: number) {
   const catalogue = catalogueOf(whole, plan);
   const chance = chanceOf(plan.seed, `${incidentId(plan)} ${attempt}`);
   const wanted = catalogue.causes.filter(({ area }) => area === (plan.area ?? area));
   const system = ranked(catalogue.systems, chance).find((each) => wanted.some((cause) => fits(each, cause)));
+  return { catalogue, chance, system, rankedCauses: ranked(wanted, chance) };
+}
+
+/** @returns the cause with which the plan's first draft begins, at a fraction of the draft's cost */
+export function leadingCause(catalogue: Catalogue, plan: IncidentPlan): Cause | undefined {
+  const { rankedCauses, system } = rankingOf(catalogue, plan, 0);
+  return system && rankedCauses.find((cause) => fits(system, cause));
+}
+
+/** @param attempt  from 0. @returns undefined if the catalogue has no cause for this plan */
+export function draftOf(whole: Catalogue, plan: IncidentPlan, attempt: number): Draft | undefined {
+  const { catalogue, chance, rankedCauses, system } = rankingOf(whole, plan, attempt);
   if (system === undefined) return undefined;
-  const candidates = ranked(wanted, chance)
+  const candidates = rankedCauses
     .filter((cause) => fits(system, cause))
     .map((cause) => drawnCause(cause, system, chance('values', cause.id)));
   const causes = causesAmong(candidates, plan.level).map(({ log, ...cause }): Cause => {

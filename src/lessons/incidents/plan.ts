@@ -14,7 +14,7 @@ export interface IncidentPlan {
 }
 
 /** Seeds that the program chooses are short enough to be read aloud. */
-const CHOSEN_SEEDS = 1_000_000;
+export const CHOSEN_SEEDS = 1_000_000;
 
 /** `incident-4711-2`, `incident-4711-2-network` */
 export function incidentId({ seed, level, area }: IncidentPlan): string {

@@ -15,7 +15,7 @@ import { check } from '../goals/goals.ts';
 import { firstShortCut } from '../goals/goals-in-copy.ts';
 import { hasChangedSince } from '../goals/last-change.ts';
 import { isOnlyMirror } from '../goals/mirror-pod.ts';
-import { lookAhead } from '../goals/predict-goals.ts';
+import { type ExpectedGoals, lookAhead } from '../goals/predict-goals.ts';
 import type { Prepared } from '../start/prepare.ts';
 import { commandsEqualTo } from '../texts/same-command.ts';
 import { Activity, type KeptActivity, type RecordedCommand } from './activity.ts';
@@ -347,11 +347,12 @@ export class Run implements LessonPlay {
   async lookAhead(isWanted: () => boolean | Promise<boolean>): Promise<void> {
     const open = unsolved(this.#watched(), this.state);
     const goals = Object.fromEntries(Object.entries(this.#lesson.goals).filter(([id]) => open.includes(id)));
-    const expected = await lookAhead(this.prepared.world, { goals, weak: this.#lesson.weak }, isWanted);
-    this.#change((draft) => {
-      for (const [id, goal] of Object.entries(draft.goals))
-        if (goal.expectedAt !== expected[id]) goal.expectedAt = expected[id];
-    });
+    const note = (expected: ExpectedGoals) =>
+      this.#change((draft) => {
+        for (const [id, goal] of Object.entries(draft.goals))
+          if (goal.expectedAt !== expected[id]) goal.expectedAt = expected[id];
+      });
+    note(await lookAhead(this.prepared.world, { goals, weak: this.#lesson.weak }, isWanted, note));
   }
 
   protected hasComingHint(): boolean {

@@ -87,6 +87,23 @@ test('a goal that will be met is predicted, unless the prediction is no longer w
   expect(await predicted(() => ++asked < 5)).toEqual({});
 });
 
+test('a goal is announced before the judge has its result, and the judge is asked only once it is met', async () => {
+  const copy = await copyAfter('kubectl scale deployment web --replicas=2');
+  const two = goalOf('podsReady: { selector: app=web, count: 2 }\nstableFor: 0s');
+  const events: string[] = [];
+  const judge = async (later: World) => {
+    const result = await check(later, two.predicate);
+    events.push(`judged ${result.met}`);
+    return result;
+  };
+  const goals = { two, night: { predicate: { kind: 'judged', judge } as const, stableForSeconds: 0 } };
+  const onExpected = (expected: object) => events.push(`expected ${Object.keys(expected)}`);
+  vi.useFakeTimers();
+  const [times] = await Promise.all([lookAhead(copy, { goals }, () => true, onExpected), vi.runAllTimersAsync()]);
+  expect(events).toEqual(['judged true', expect.stringMatching(/^expected two/), 'judged true']);
+  expect(Object.keys(times)).toEqual(['two', 'night']);
+});
+
 describe('the command of a success', () => {
   const lessonWith = (command: string | undefined) =>
     fakeLesson(

@@ -4,10 +4,15 @@ import { loadCatalogue, openCatalogue } from '../../../lessons/incidents/catalog
 import { draftOf } from '../../../lessons/incidents/draft.ts';
 import { isOtherMark } from '../../../lessons/incidents/drawing/catalogue-mark.ts';
 import { freshSeed, type IncidentPlan, incidentId, seedOfDay } from '../../../lessons/incidents/plan.ts';
+import { taughtPlan } from '../../../lessons/incidents/taught-plan.ts';
 import type { Preview } from '../../../lessons/texts/preview.ts';
 import { firstPreview } from '../../../ui/ink/first-preview.ts';
 import { textFor } from '../../../ui/tutor/app/text/text.ts';
-import { newIncident, unfinishedIncident } from '../../../ui/tutor/modes/incident/incident-choice.ts';
+import {
+  lessonsBeforeFirstIncident,
+  newIncident,
+  unfinishedIncident,
+} from '../../../ui/tutor/modes/incident/incident-choice.ts';
 import { readProgress } from '../../../ui/tutor/saving/progress/progress-store.ts';
 import { progressDirectory } from '../../nodejs/state-folder.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus } from '../command.ts';
@@ -20,7 +25,7 @@ export const runIncident: CommandRun = async (parsed, context) => {
   const [isJson, hasRoom] = [parsed.switches.has('json'), parsed.switches.has('room')];
   const settled = settle(parsed, context);
   if (!settled.ok) return complain(context, settled.message, exitStatus.usage);
-  const plan = misuseIn(parsed) ?? planOf(parsed, context, !isJson && !hasRoom);
+  const plan = misuseIn(parsed) ?? planOf(parsed, context, settled.lessonFolders, !isJson && !hasRoom);
   if (typeof plan === 'string') return complain(context, plan, exitStatus.usage);
   const listening = listeningFrom(parsed);
   if (typeof listening === 'string') return complain(context, listening, exitStatus.usage);
@@ -71,6 +76,7 @@ function misuseIn({ switches, values }: Parsed): string | undefined {
 function planOf(
   parsed: Parsed,
   { environment, platform }: CommandContext,
+  packs: readonly string[],
   mayContinue: boolean,
 ): IncidentPlan | string {
   if (parsed.values.has('seed')) return planFrom(parsed, 'seed');
@@ -81,6 +87,8 @@ function planOf(
   if (!mayContinue) return fresh;
   // The tutor opens next, and says if the file is damaged.
   const { progress } = readProgress(platform.files, progressDirectory(environment));
+  const done = lessonsBeforeFirstIncident(progress);
+  if (done.length > 0) return taughtPlan(loadCatalogue(platform.files, packs, []), fresh, done);
   return (
     unfinishedIncident(progress, parsed.values.has('level') ? kind : { area: kind.area }) ??
     newIncident(progress, fresh)

@@ -34,6 +34,12 @@ export function solvedCounts(progress: Progress): { readonly lessons: number; re
   return { lessons: done.filter((id) => !planOfId(id)).length, incidents: incidents.length };
 }
 
+/** @returns the ids of the solved lessons, which should have taught the causes of a first incident; none after that incident */
+export function lessonsBeforeFirstIncident({ lessons }: Progress): string[] {
+  const ids = Object.keys(lessons);
+  return ids.some(planOfId) ? [] : ids.filter((id) => lessons[id]?.done);
+}
+
 /** @param seed  for a learner who has played none */
 export function nextIncident(progress: Progress, level: number | undefined, seed: number): IncidentPlan {
   return (

@@ -21,6 +21,7 @@ import { IncidentRun, savedIncident } from '../../../../lessons/incidents/play.t
 import { drawIncident, MAX_DRAWS, setUpIncident } from '../../../../lessons/incidents/prove.ts';
 import { lessonOfIncident } from '../../../../lessons/incidents/steps.ts';
 import { taskOfDraft } from '../../../../lessons/incidents/task.ts';
+import { taughtPlan } from '../../../../lessons/incidents/taught-plan.ts';
 import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
 import type { SavedRun } from '../../../../lessons/run/run-state.ts';
 import { enterOnDemand } from '../../../../lessons/start/open-cluster.ts';
@@ -102,6 +103,11 @@ export class Incidents {
     if (prepare) await prepare(others.map((plan) => incidentRecipe(this.#catalogue(), plan)));
     else if (first && others.includes(first)) await this.#draw(first, () => {});
     await proving;
+  }
+
+  /** @param done  ids of the solved lessons. @returns this plan, or one with a later seed whose causes they have taught */
+  taught(fresh: IncidentPlan, done: readonly string[]): IncidentPlan {
+    return taughtPlan(this.#catalogue(), fresh, done);
   }
 
   /** Packs are read each time, because an author edits them. */

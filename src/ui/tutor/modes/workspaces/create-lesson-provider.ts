@@ -17,7 +17,12 @@ import type { Language } from '../../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import { emptyProgress, explainedIn, type Progress } from '../../saving/progress/progress-file.ts';
 import { listLessons } from '../course/summaries.ts';
-import { nextIncident, type UnfinishedIncident, unfinishedIncidents } from '../incident/incident-choice.ts';
+import {
+  lessonsBeforeFirstIncident,
+  nextIncident,
+  type UnfinishedIncident,
+  unfinishedIncidents,
+} from '../incident/incident-choice.ts';
 import type { Incidents, OpenedIncident } from '../incident/incidents.ts';
 import type { Watch } from '../lesson/open/lesson-reload.ts';
 import { type OpenLesson, openLesson } from '../lesson/open/open-lesson.ts';
@@ -73,6 +78,11 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
   const overview = rememberOverview(files, progress, nowMs);
   const list = (language: Language) => listLessons(heads, progress(), language, options.relevance);
   const incidentOf = (level?: number) => incidentId(nextIncident(progress(), level, firstSeed));
+  /** The lists offer a first incident with `firstSeed`. Its real seed is chosen later, because that needs the code of incidents. */
+  const withTaughtCauses = (plan: IncidentPlan, incidents: Incidents) => {
+    const done = plan.seed === firstSeed ? lessonsBeforeFirstIncident(progress()) : [];
+    return done.length > 0 ? incidents.taught(plan, done) : plan;
+  };
   const lastIncidents = memoizeLast<readonly UnfinishedIncident[]>();
   const timesOpened = new Map<string, number>();
   const openWith = async (lesson: Lesson, own: OwnOptions): Promise<OpenLesson> => {
@@ -140,13 +150,14 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
     async start(id, onShare = () => {}, onPreview = () => {}, linkedStep = undefined) {
       const plan = incidentPlanOf(id, options);
       open?.keep();
-      const incident = plan && (await (await options.incidents?.())?.open(plan, onPreview));
+      const incidents = plan && (await options.incidents?.());
+      const incident = plan && incidents && (await incidents.open(withTaughtCauses(plan, incidents), onPreview));
       const lesson = incident?.lesson ?? options.lessonOf(id);
       if (!lesson) return undefined;
       const own = incident && asIncident(incident);
       return openWith(lesson, { ...own, ...(await asProject(lesson, options)), linkedStep, onShare });
     },
-    prepare: (ids) => prepareInBackground(ids, options, loadPractice),
+    prepare: (ids) => prepareInBackground(ids, options, loadPractice, withTaughtCauses),
     keep() {
       const problem = open?.keep();
       store?.save();
@@ -190,6 +201,7 @@ function prepareInBackground(
   ids: readonly string[],
   options: LessonProviderOptions,
   loadPractice: () => Promise<Practice> | undefined,
+  choose: (plan: IncidentPlan, incidents: Incidents) => IncidentPlan,
 ): void {
   const { files, lessonOf, store } = options;
   const ignore = () => {};
@@ -198,7 +210,7 @@ function prepareInBackground(
   if (plans.length > 0)
     return void options
       .incidents?.()
-      .then((incidents) => incidents.prepare(plans))
+      .then((incidents) => incidents.prepare(plans.map((plan) => choose(plan, incidents))))
       .catch(ignore);
   const series = ids.find((id) => isSeries(id) && !lessonOf(id));
   if (series) loadPractice()?.then((practice) => practice.prepare(series), ignore);

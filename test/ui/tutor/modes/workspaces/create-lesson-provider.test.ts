@@ -1,5 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
+import { planOfId } from '../../../../../src/lessons/incidents/plan.ts';
 import { lessonRecipe } from '../../../../../src/lessons/start/recipe.ts';
 import type { PracticeOptions } from '../../../../../src/ui/tutor/modes/practice/options.ts';
 import { tinyLesson } from '../../../../lessons/tiny-lesson.ts';
@@ -103,6 +104,22 @@ test('an incident begins in its own way, is recorded as one, and may be refused'
   await run?.cluster.shell().run('touch done', () => {}, new AbortController().signal);
   await checkGoals(run);
   expect(tutor.attempts()).toMatchObject([{ id: lesson.id, kind: 'incident' }]);
+});
+
+test('only the first incident that the lists offer gets a seed whose causes were taught', async () => {
+  const tutor = tinyTutor();
+  tutor.store.changeLesson('one', { done: true });
+  const [taught, opened] = [vi.fn(() => ({ seed: 7, level: 1 })), [] as number[]];
+  const open = async ({ seed }: { seed: number }) => {
+    const lesson = lessonOf(`incident-${seed}-1`);
+    return { lesson, isRefused: () => false, begin: () => tutor.services.begin(lesson, opened.push(seed)) };
+  };
+  const provider = tutor.provider({ incidents: async () => ({ open, taught }) as never });
+  const offered = provider.nextIncident();
+  await provider.start(offered);
+  await provider.start('incident-5-1');
+  await provider.start(offered);
+  expect([opened, taught.mock.calls]).toEqual([[7, 5, planOfId(offered)?.seed], [[planOfId(offered), ['one']]]]);
 });
 
 test('a project and a task of an exam begin in their own way', async () => {
