@@ -4,11 +4,15 @@ import { goalsUpTo } from '../../../../../lessons/format/lesson/tasks.ts';
 import type { LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
 import type { EndedCommand, Watcher } from '../../../../../lessons/run/watchers.ts';
 import { isChange } from '../../../../../sim/cluster/world.ts';
+import { longestRestMs } from './goal-watch.ts';
 
 /** A goal that is not met within this virtual time will not be met without further action. */
 const longestWaitUs = 600_000_000;
-/** A prediction pauses this long after the last check of the goals. That of a lesson that was left would run on, in an incident for a minute. */
-const pauseAfterMs = 1_000;
+/**
+ * A prediction pauses this long after the last check of the goals. That of a lesson that was left would run on, in an incident for a minute.
+ * The costly checks of an open incident are further apart than the rest between them.
+ */
+const pauseAfterMs = 2 * longestRestMs;
 
 export class GoalPredictor implements Watcher {
   /** Gives the current run, which a restart replaces. */

@@ -15,7 +15,7 @@ export interface GoalWatchHost {
 /** A check of the goals may run a copy of the cluster. Afterwards, wait this many times as long before the next check. */
 const restingShare = 4;
 /** The night of an incident is one long check, and the learner's next repair must not wait four times as long. */
-const longestRestMs = 3_000;
+export const longestRestMs = 3_000;
 
 export class GoalWatch implements Watcher {
   readonly #run: LessonPlay;

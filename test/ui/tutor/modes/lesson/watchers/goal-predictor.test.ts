@@ -58,10 +58,10 @@ test.each([
 test('a prediction pauses while the goals are not checked, and continues at the next check', async () => {
   vi.useFakeTimers({ toFake: ['performance'] });
   onTestFinished(() => void vi.useRealTimers());
-  vi.advanceTimersByTime(5_000);
+  vi.advanceTimersByTime(10_000);
   const { predictor, type, wishes } = predicting();
   await type('touch other');
-  vi.advanceTimersByTime(1_000);
+  vi.advanceTimersByTime(6_000);
   expect(await Promise.race([wishes()[0]?.(), setImmediate('paused')])).toBe(true);
   vi.advanceTimersByTime(1);
   const answer = wishes()[0]?.();
