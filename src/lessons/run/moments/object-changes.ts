@@ -51,7 +51,7 @@ const bookkeeping =
   /^(kubectl|deployment|pv|volume(\.beta)?|node(\.alpha)?)\.kubernetes\.io\/|^(meta\.)?helm\.sh\/|^deprecated\.daemonset|^kube-api-access-|(^|\/)controller-uid$/;
 
 /** @returns as JSON, the fields that users write, with the values of a Secret hidden */
-function writtenPartOf({ apiVersion: _version, status: _status, metadata, ...fields }: KubeObject): string {
+export function writtenPartOf({ apiVersion: _version, status: _status, metadata, ...fields }: KubeObject): string {
   const { labels = {}, annotations = {}, finalizers = [] } = metadata;
   const { data } = fields;
   const secrets = fields.kind === 'Secret' && isRecord(data) && Object.entries(data);

@@ -12,7 +12,7 @@ import { playStep } from '../script/play-step.ts';
 import { observedAt } from '../verdicts.ts';
 import { premisesAt, settlePremises } from './check-premises.ts';
 
-const MET: GoalState = { ...unseen, since: 0, met: true, wasOpen: true };
+export const MET: GoalState = { ...unseen, since: 0, met: true, wasOpen: true };
 
 /**
  * Plays the steps before this one, and then adds the files that the learner has written.
@@ -20,18 +20,37 @@ const MET: GoalState = { ...unseen, since: 0, met: true, wasOpen: true };
  * @param own    the learner's cluster, which stays as it is
  */
 export async function playUpTo(lesson: Lesson, index: number, world: World, own: World): Promise<void> {
+  const atStart = filesOf(world);
+  await playStepsBefore(lesson, index, world);
+  copyFiles(own, world, (name, text) => text !== atStart.get(name)?.text);
+}
+
+/** @param world  the lesson's start, which becomes the cluster that this step expects */
+export async function playStepsBefore(lesson: Lesson, index: number, world: World): Promise<void> {
   const prepared = enter(world);
-  const atStart = prepared.shell.home().content().files;
   for (const step of stepsBetween(-1, index)) {
     await settlePremises(world, lesson, premisesAt(lesson, step));
     await playStep(prepared, lesson, step, followedCommandsAt(lesson, step));
   }
   await settlePremises(world, lesson, premisesAt(lesson, index));
-  for (const [name, { mode, text }] of enter(own.fork()).shell.home().content().files) {
-    if (text === atStart.get(name)?.text) continue;
+}
+
+/** Adds the learner's files without replacing any. After an edit of the lesson, nobody knows which of the others the learner has written. */
+export function addOwnFiles(world: World, own: World): void {
+  const present = filesOf(world);
+  copyFiles(own, world, (name) => !present.has(name));
+}
+
+function filesOf(world: World) {
+  return enter(world.fork()).shell.home().content().files;
+}
+
+function copyFiles(from: World, to: World, isWanted: (name: string, text: string) => boolean): void {
+  for (const [name, { mode, text }] of filesOf(from)) {
+    if (!isWanted(name, text)) continue;
     const [host, path] = ['laptop', `${HOME}${name}`];
-    world.inject({ type: 'write-file', host, path, content: text });
-    world.inject({ type: 'set-file-status', host, path, kind: 'file', mode, uid: 0, gid: 0 });
+    to.inject({ type: 'write-file', host, path, content: text });
+    to.inject({ type: 'set-file-status', host, path, kind: 'file', mode, uid: 0, gid: 0 });
   }
 }
 

@@ -215,7 +215,8 @@ async function setUpTalk(shared: Shared, asked: NonNullable<TutorOpening['talk']
   const hasFreshParts = asked.resumed && library.lessonOf(asked.resumed.lesson)?.presenter.freshParts;
   const { openTalk } = await import('../modes/talk/player/saved-talk.ts');
   const interrupted = await openTalk(platform.files, directory, asked.resumed, hasFreshParts);
-  const resumed = interrupted && 'talk' in interrupted ? interrupted : undefined;
+  const resumed =
+    interrupted && 'talk' in interrupted ? await fitTalk({ ...shared, library }, interrupted, language) : undefined;
   const talk: Talk = {
     ...asked,
     link: asked.link ?? settings.site,
@@ -234,8 +235,20 @@ async function setUpTalk(shared: Shared, asked: NonNullable<TutorOpening['talk']
   return {
     talk,
     lessons: await lessonProviderOf({ ...shared, library }, undefined, { resumed }),
-    message: aboutTalk(interrupted, language),
+    message: aboutTalk(resumed ?? interrupted, language),
   };
+}
+
+async function fitTalk({ library, settings }: Shared, resumed: OpenedTalk, language: Language): Promise<OpenedTalk> {
+  const lesson = library.lessonOf(resumed.talk.lesson);
+  if (!lesson) return resumed;
+  const [{ talkAfterEdit }, { scriptOf }] = await Promise.all([
+    import('../modes/talk/player/edited-talk.ts'),
+    import('../modes/talk/script/beats.ts'),
+  ]);
+  const { files } = settings.platform;
+  const start = async () => (await openCluster(lesson, lesson.world.seed, {}, files)).world;
+  return talkAfterEdit(scriptOf(lesson, language), resumed, { files, directory: settings.directory, start });
 }
 
 /** @param edited  the lessons that `--watch` has read again, by id */
@@ -351,6 +364,7 @@ function aboutTalk(interrupted: OpenedTalk | KeptAside | undefined, language: La
   const { sandbox, save } = textFor(language);
   if (interrupted === undefined) return '';
   if ('file' in interrupted) return `${save.talk} ${save.keptAside(interrupted)}`;
+  if (interrupted.movedTo !== undefined) return textFor(language).lesson.arrival.replaced(interrupted.movedTo);
   const { continued, lost = [] } = interrupted.opened ?? {};
   if (continued) return sandbox.continued(lost, continued.isTooLong);
   return lost.length === 0 ? '' : save.notCarriedOver(lost);

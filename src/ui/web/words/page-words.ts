@@ -139,6 +139,7 @@ const english = {
     `There is no lesson “${id}”. ${meant === undefined ? 'Choose one from the list.' : `Did you mean “${meant}”?`}`,
   noStep: (step: string, id: string, count: number) =>
     `“${id}” has no step “${step}”: the link needs the id of a step, or a number from 1 to ${count}.`,
+  otherStep: (step: string) => `The lesson no longer has the step “${step}”, so the link opens the nearest one.`,
   stepOfNothing: 'A link can name a step only of a lesson or a talk, so “step” was left out.',
   badTheme: 'In a link, “theme” takes “light” or “dark”.',
   notSavedHere: 'This link names a moment that another browser has saved. Ask for “Link to this moment” from its menu.',
@@ -297,6 +298,7 @@ const spanish: typeof english = {
     `No existe la lección «${id}». ${meant === undefined ? 'Elige una de la lista.' : `¿Quisiste decir «${meant}»?`}`,
   noStep: (step, id, count) =>
     `«${id}» no tiene el paso «${step}»: el enlace necesita el id de un paso o un número del 1 al ${count}.`,
+  otherStep: (step) => `La lección ya no tiene el paso «${step}», así que el enlace abre el más cercano.`,
   stepOfNothing: 'Un enlace solo puede nombrar un paso de una lección o de una charla, así que se omitió «step».',
   badTheme: 'En un enlace, «theme» lleva «light» o «dark».',
   notSavedHere: 'Este enlace nombra un momento guardado en otro navegador. Pide el «Enlace a este momento» de su menú.',

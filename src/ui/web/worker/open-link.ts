@@ -58,22 +58,30 @@ async function openPlace(start: Start, lessons: OpenedLessons, settings: TutorSe
 }
 
 /** A low embed shows every reader the same picture, and a touch must not change their own lesson. */
-function openLesson(lesson: WrittenLesson, { isLow, isPlain, language, link: { step } }: Start): LinkOpening {
+async function openLesson(
+  lesson: WrittenLesson,
+  { isLow, isPlain, language, link: { step } }: Start,
+): Promise<LinkOpening> {
   if (lesson.project) return { lessonId: lesson.id };
-  const { index, notice } = findStep([lesson], step, language);
+  const { index, notice } = await findStep([lesson], step, language);
   return { lessonId: lesson.id, linkedStep: index ?? (isLow && !isPlain ? 0 : undefined), notice };
 }
 
-/** @returns the first of these lessons that has the step, and its index there; or else the sentence that says so */
-function findStep(
+/** @returns the first of these lessons that has the step, or had it in a release, and its index there; and what to say about it */
+async function findStep(
   lessons: readonly WrittenLesson[],
   step: string | undefined,
   language: Language,
-): { readonly lesson?: WrittenLesson; readonly index?: number | undefined; readonly notice?: string } {
+): Promise<{ readonly lesson?: WrittenLesson; readonly index?: number | undefined; readonly notice?: string }> {
   const [first] = lessons;
   if (step === undefined || !first) return {};
   const lesson = lessons.find(({ steps }) => indexOfStep(steps, step) !== undefined);
   if (lesson) return { lesson, index: indexOfStep(lesson.steps, step) };
+  const { stepInPlaceOf } = await import('../../../lessons/format/lesson/former-steps.ts');
+  for (const each of lessons) {
+    const index = stepInPlaceOf(each, step);
+    if (index !== undefined) return { lesson: each, index, notice: pageWords[language].otherStep(step) };
+  }
   return { notice: pageWords[language].noStep(step.slice(0, 60), first.id, first.steps.length) };
 }
 
@@ -95,7 +103,7 @@ async function openTalk(
   const named = ids.flatMap((id) => lessonOf(id) ?? []);
   const versions = minutes === undefined ? named : versionsFor(named, minutes);
   const lessons = versions.map(({ id }) => id);
-  const { index = 0, lesson, notice } = findStep(versions, step, language);
+  const { index = 0, lesson, notice } = await findStep(versions, step, language);
   const linkedBeat = lesson && beatsOf(lesson, language).findIndex((beat) => beat.step >= index);
   const firstBeat = linkedBeat ?? (isEmbedded ? 0 : undefined);
   const resumed =

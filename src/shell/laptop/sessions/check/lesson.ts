@@ -93,6 +93,7 @@ const moments = fields({
 export const lesson = fields({
   seed: count,
   describedAs: text,
+  stepsAs: optional(text),
   beganAtUs: time,
   inputsBefore: count,
   run: fields({

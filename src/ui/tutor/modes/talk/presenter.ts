@@ -15,6 +15,7 @@ import { saveWords } from '../../saving/save-words.ts';
 import { until } from '../workspaces/remote.ts';
 import { readBoard } from './notes/board.ts';
 import type { Progress } from './player/bookmarks.ts';
+import { hashOfLesson } from './player/edited-talk.ts';
 import { Player } from './player/player.ts';
 import { progressIn, stepsOfBeats } from './player/resume.ts';
 import { type SavedTalk, shareTalkFile, type TalkFile } from './player/saved-talk.ts';
@@ -285,6 +286,7 @@ class Presenter implements PresenterPort {
         startedAtMs: clock.startedAtMs,
         spent: clock.spent(),
         lesson: lesson.id,
+        describedAs: hashOfLesson(lesson),
         progress,
         steps: stepsOfBeats(script),
         screen: shell?.terminal.scrollback.lines.filter((line) => typeof line === 'string') ?? [''],

@@ -1,6 +1,7 @@
 /** Saves an open lesson with its cluster soon after each action of the learner, so that nothing is lost when the learner leaves. */
 import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
 import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
+import { hashOfSteps } from '../../../../lessons/run/premises/cluster-fit.ts';
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import { hashText } from '../../../../sim/kernel/hash.ts';
 import type { LessonFile, SavedLesson } from './saved-lesson.ts';
@@ -43,11 +44,6 @@ export class ClusterSaver {
     return this.#file?.isTaken() === true;
   }
 
-  /** Whether this version of the lesson would make another cluster than the open cluster. */
-  hasOtherCluster(lesson: Lesson): boolean {
-    return this.#beginning.describedAs !== hashOfWorld(lesson);
-  }
-
   noticeCommand(): void {
     this.#commandsEnded++;
   }
@@ -63,7 +59,8 @@ export class ClusterSaver {
 
   /** @returns what `save` would write beside the cluster */
   lessonOf({ commands, seed, solvedAt }: Rest): SavedLesson {
-    return { ...this.#beginning, seed, run: this.#run.keep(), commands, solvedAt };
+    const stepsAs = hashOfSteps(this.#run.lesson);
+    return { ...this.#beginning, stepsAs, seed, run: this.#run.keep(), commands, solvedAt };
   }
 
   save(rest: Rest): void {

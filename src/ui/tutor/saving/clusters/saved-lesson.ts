@@ -14,7 +14,7 @@ import { tryToOpen } from '../../../../shell/laptop/sessions/try-session.ts';
 import { isChange, type World } from '../../../../sim/cluster/world.ts';
 import type { TypedCommand } from '../../../cluster/time/history.ts';
 import { readOwnFile } from '../set-aside.ts';
-import { sandboxDirectory } from './sandbox-files.ts';
+import { momentName, sandboxDirectory, saveMoment } from './sandbox-files.ts';
 import { type SharedFile, shareFile } from './shared-file.ts';
 import { type KeptAside, keepAside } from './unopened-session.ts';
 
@@ -23,6 +23,8 @@ export interface SavedLesson {
   readonly seed: number;
   /** Hash of the lesson's `world` when its cluster was made, to tell the learner when that has changed. */
   readonly describedAs: string;
+  /** The `hashOfSteps` of the lesson. Absent in older files. */
+  readonly stepsAs?: string | undefined;
   /** When the learner started: virtual time, and number of earlier inputs. */
   readonly beganAtUs: number;
   readonly inputsBefore: number;
@@ -147,6 +149,13 @@ export async function openSavedLesson(
         inputsBefore: Math.min(lesson.inputsBefore, world.inputCount),
       };
   return { lesson: { ...lesson, ...past }, world, lost };
+}
+
+/** @returns the name of the saved lesson's cluster in the sandbox's menu; undefined if it cannot be saved there */
+export function copyToSandbox(files: Files, progressPath: string, id: string): string | undefined {
+  const text = readOwnFile(files, savedLessonPath(progressPath, id));
+  const path = text && saveMoment(files, sandboxDirectory(progressPath), id, withoutLesson(text));
+  return typeof path === 'string' ? momentName(path) : undefined;
 }
 
 function withoutLesson(text: string): string {

@@ -182,7 +182,7 @@ test.each<[string, number, boolean]>([
   vi.useFakeTimers({ toFake: ['performance'] });
   onTestFinished(() => void vi.useRealTimers());
   const played = {
-    lesson: { world: {} },
+    lesson: { world: {}, steps: [] },
     state: { stepIndex: 0, goals: {} },
     prepared: { world: { now: 5, inputCount: 2 } },
     keep: () => run,
@@ -201,18 +201,14 @@ test.each<[string, number, boolean]>([
 
 test('a saver without a file is never taken, and knows in which cluster the learner began', () => {
   const played = {
-    lesson: { world: { seed: 1 } },
+    lesson: { world: { seed: 1 }, steps: [] },
     state: {},
     prepared: { world: { now: 5, inputCount: 2 } },
     keep: () => run,
   };
   const saver = new ClusterSaver(undefined, played as never, undefined);
   saver.save(lesson);
-  expect([saver.isTaken(), ...[1, 2].map((seed) => saver.hasOtherCluster({ world: { seed } } as never))]).toEqual([
-    false,
-    false,
-    true,
-  ]);
+  expect(saver.isTaken()).toBe(false);
   expect(saver.lessonOf(lesson)).toMatchObject({ beganAtUs: 5, inputsBefore: 2 });
   saver.restart(played as never, lesson);
   expect(saver.lessonOf(lesson)).toEqual(lesson);

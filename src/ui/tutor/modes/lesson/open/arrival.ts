@@ -11,13 +11,21 @@ import { lessonWords } from '../words/lesson-words.ts';
 /** Whether the cluster is new, restored (`back`), played up to a step (`linked`), or new because the saved one could not be restored (`lost`). */
 export type Arrival = 'back' | 'linked' | 'lost' | 'new';
 
-export interface ArrivalNotes {
+/** What an edit of the lesson has meant for the saved one. */
+export interface LessonEdit {
+  /** The lesson would make another cluster now. */
+  readonly hasOldCluster: boolean;
+  /** The learner's step is gone. */
+  readonly isMoved?: boolean;
+  /** The saved cluster no longer fits the steps. This is its name in the sandbox's menu. */
+  readonly movedTo?: string;
+}
+
+export interface ArrivalNotes extends LessonEdit {
   /** The saved file, if it could not be opened. */
   readonly keptAside: KeptAside | undefined;
   /** What could not be carried over from the saved cluster. */
   readonly lost: readonly string[];
-  /** The lesson would make another cluster now. */
-  readonly hasOldCluster: boolean;
   /** Set if it is a demo from the user's own file. */
   readonly demo?: DemoSource | undefined;
 }
@@ -36,11 +44,13 @@ export function aboutArrival(run: Arrived, language: Language): string {
 function aboutCluster({ arrival, arrivalNotes }: Arrived, language: Language): string {
   if (arrival === 'new') return '';
   const [lesson, save] = [lessonWords[language], saveWords[language]];
-  const { keptAside, lost, hasOldCluster } = arrivalNotes;
+  const { keptAside, lost, hasOldCluster, isMoved, movedTo } = arrivalNotes;
   if (keptAside) return `${lesson.arrival.fresh} ${save.keptAside(keptAside)}`;
+  if (movedTo !== undefined) return lesson.arrival.replaced(movedTo);
   return [
     lost.length === 0 ? lesson.arrival[arrival] : lesson.arrival.partly,
     ...(hasOldCluster ? [lesson.arrival.changed(nameOf('restart', language))] : []),
+    ...(isMoved && !hasOldCluster ? [lesson.arrival.moved] : []),
     ...(lost.length === 0 ? [] : [save.notCarriedOver(lost)]),
   ].join(' ');
 }

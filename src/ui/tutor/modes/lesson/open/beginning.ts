@@ -6,7 +6,6 @@ import { seedOf } from '../../../../../lessons/format/lesson/seeds.ts';
 import { savedStep } from '../../../../../lessons/format/lesson/step-after-edit.ts';
 import { standaloneTask } from '../../../../../lessons/format/lesson/tasks.ts';
 import type { LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
-import { addNewFiles } from '../../../../../lessons/start/new-files.ts';
 import type { Policy } from '../../../core/policy.ts';
 import { hashOfWorld } from '../../../saving/clusters/cluster-saver.ts';
 import {
@@ -17,8 +16,9 @@ import {
 } from '../../../saving/clusters/saved-lesson.ts';
 import type { KeptAside } from '../../../saving/clusters/unopened-session.ts';
 import { progressOf } from '../../../saving/progress/progress-recorder.ts';
-import type { Arrival } from './arrival.ts';
+import type { Arrival, LessonEdit } from './arrival.ts';
 import { ClusterExchange } from './cluster-exchange.ts';
+import { continueAfterEdit } from './edited-lesson.ts';
 import type { OpenLessonOptions } from './options.ts';
 
 export interface Beginning {
@@ -32,6 +32,7 @@ export interface Beginning {
   readonly left: OpenedLesson | undefined;
   readonly keptAside: KeptAside | undefined;
   readonly arrival: Arrival;
+  readonly edit: LessonEdit;
 }
 
 export async function beginLesson(lesson: Lesson, policy: Policy, options: OpenLessonOptions): Promise<Beginning> {
@@ -43,11 +44,12 @@ export async function beginLesson(lesson: Lesson, policy: Policy, options: OpenL
   const file = store && shareLessonFile(files, progressPath, name, onCopy);
   const saved = store && !startsAnew ? await openSavedLesson(files, progressPath, name, onShare) : undefined;
   const played = linkedStep === undefined ? undefined : await playedUpTo(lesson, linkedStep, options.begin);
-  const left = saved && 'world' in saved ? saved : played;
+  const { edit, left } =
+    saved && 'world' in saved
+      ? await continueAfterEdit(lesson, saved, options)
+      : { edit: { hasOldCluster: false }, left: played };
   const keptAside = saved && 'file' in saved ? saved : undefined;
   const seed = left?.lesson.seed ?? seedOf(lesson, startsAnew ? undefined : known);
-  // Once the run has begun, a new file would count as the learner's change.
-  if (left && left.lesson.describedAs !== hashOfWorld(lesson)) addNewFiles(lesson, left.world);
   const run = await options.begin(lesson, seed, left);
   // Without its cluster, a task that needs the earlier steps has nothing to build on.
   const isUnfinished = !left && !startsAnew && known && !known.done;
@@ -55,7 +57,7 @@ export async function beginLesson(lesson: Lesson, policy: Policy, options: OpenL
   for (let step = 0; step < resumeAt; step++) run.next();
   const arrival = policy.isVisit ? 'linked' : left ? 'back' : keptAside || resumeAt > 0 ? 'lost' : 'new';
   // A file that does not open because of our bug stays, so that a later version can continue from it.
-  return { run, seed, known, file: keptAside?.bug === undefined ? file : undefined, left, keptAside, arrival };
+  return { run, seed, known, file: keptAside?.bug === undefined ? file : undefined, left, keptAside, arrival, edit };
 }
 
 /** @returns the lesson as if saved by a learner who has followed the script up to this step; undefined for the first, which needs only a new cluster */

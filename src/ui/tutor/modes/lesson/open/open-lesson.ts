@@ -75,7 +75,7 @@ export class OpenLesson {
   readonly #lastView = memoizeLast<LessonView>();
 
   constructor(lesson: Lesson, mode: Mode, options: OpenLessonOptions, beginning: Beginning) {
-    const { arrival, keptAside, left, run } = beginning;
+    const { arrival, edit, keptAside, left, run } = beginning;
     this.id = options.extension?.id ?? lesson.id;
     this.extension = options.extension;
     this.#run = run;
@@ -88,12 +88,12 @@ export class OpenLesson {
     // The big screen marks no term, but a screen reader lists them in a talk too.
     const { explainsTerms, isScripted } = mode.policy;
     this.#newTerms = explainsTerms || isScripted ? newTermsByStep(lesson, options.knownTerms) : [];
-    const hasOldCluster = this.#records.saver.hasOtherCluster(lesson);
     this.arrival = arrival;
-    this.arrivalNotes = { keptAside, lost: left?.lost ?? [], hasOldCluster, demo: lesson.demo };
+    this.arrivalNotes = { ...edit, keptAside, lost: left?.lost ?? [], demo: lesson.demo };
     this.typedBefore = left?.lesson.run.typed ?? [];
-    this.#typedEarlier = this.typedBefore;
+    this.#typedEarlier = edit.movedTo === undefined ? this.typedBefore : [];
     this.#records.recordProgress();
+    if (edit.movedTo !== undefined) this.#records.saveCluster();
   }
 
   get cluster(): WorldProvider {

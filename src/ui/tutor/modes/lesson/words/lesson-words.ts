@@ -42,6 +42,9 @@ const english = {
     lost: 'This is a fresh cluster: the one you left could not be brought back.',
     fresh: 'This is a fresh cluster.',
     partly: 'Your cluster is back.',
+    moved: 'The lesson no longer has your step, so it continues at the nearest one.',
+    replaced: (name: string) =>
+      `This lesson has changed, so you continue in its new cluster. Your old one is in the sandbox's menu as ${name}.`,
     changed: (restart: string) =>
       `The lesson has changed since; if the two no longer fit, \`${restart}\` starts it over.`,
   },
@@ -90,7 +93,10 @@ const spanish: LessonWords = {
     linked: 'Un enlace abrió este paso. Aquí no se guarda nada, y tu progreso queda como estaba.',
     lost: 'Este clúster es nuevo: el que dejaste no se pudo recuperar.',
     fresh: 'Este clúster es nuevo.',
-    partly: 'Tu clúster ha vuelto.',
+    partly: 'Recuperaste tu clúster.',
+    moved: 'La lección ya no tiene tu paso, así que sigues en el más cercano.',
+    replaced: (name) =>
+      `Esta lección cambió, así que sigues en su clúster nuevo. El anterior queda en el menú del modo libre como ${name}.`,
     changed: (restart) => `La lección cambió desde entonces; si ya no encajan, \`${restart}\` la empieza de nuevo.`,
   },
   noCommand: 'Esta página no tiene más comandos.',

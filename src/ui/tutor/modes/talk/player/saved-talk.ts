@@ -36,6 +36,8 @@ export interface SavedTalk {
   readonly spent: SpentSeconds;
   /** Id of the current lesson. */
   readonly lesson: string;
+  /** The `hashOfLesson` of that lesson. Absent in older files. */
+  readonly describedAs?: string | undefined;
   readonly progress: Progress;
   /** The id of each beat's step, to find the place again after the lesson was edited. Absent in older files. */
   readonly steps?: readonly string[];
@@ -52,6 +54,7 @@ const shape = fields<SavedTalk>({
   startedAtMs: optional(number),
   spent: mapOf(listOf(number)),
   lesson: text,
+  describedAs: optional(text),
   progress: fields({
     beat: count,
     bookmarks: listOf(fields({ atUs: number, inputs: count, lines: count })),
@@ -89,10 +92,7 @@ export function shareTalkFile(files: Files, directory: string, onCopy: (name: st
     const talk = text === known ? undefined : readJson(files, path);
     return isTalk(talk) ? talk : undefined;
   };
-  const copyOf = ({ session }: SavedTalk) => {
-    const saved = saveMoment(files, sandboxDirectory(progressPath(directory)), 'talk', session);
-    return typeof saved === 'string' ? momentName(saved) : undefined;
-  };
+  const copyOf = (talk: SavedTalk) => copyTalkToSandbox(files, directory, talk);
   return {
     save(talk) {
       const other = otherTalk();
@@ -109,6 +109,12 @@ export function shareTalkFile(files: Files, directory: string, onCopy: (name: st
     },
     keepIfReplaced: () => own && otherTalk() && copyOf(own),
   };
+}
+
+/** @returns the name of its cluster in the sandbox's menu; undefined if it cannot be saved there */
+export function copyTalkToSandbox(files: Files, directory: string, { session }: SavedTalk): string | undefined {
+  const saved = saveMoment(files, sandboxDirectory(progressPath(directory)), 'talk', session);
+  return typeof saved === 'string' ? momentName(saved) : undefined;
 }
 
 export function forgetTalk(files: Files, directory: string): void {
@@ -140,6 +146,8 @@ export interface OpenedTalk {
   readonly talk: SavedTalk;
   /** Undefined if the talk continues in a fresh cluster. */
   readonly opened?: OpenedSession;
+  /** The saved cluster no longer fits the lesson. This is its name in the sandbox's menu. */
+  readonly movedTo?: string;
 }
 
 /**

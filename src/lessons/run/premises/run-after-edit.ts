@@ -1,0 +1,49 @@
+/** Finds the place of a saved run in its lesson, which has been edited since. */
+import type { Lesson } from '../../format/lesson/lesson.ts';
+import { releasedStepIds, stepIdsOf } from '../../format/lesson/step-after-edit.ts';
+import { lastTask } from '../../format/lesson/tasks.ts';
+import { AT_START, adaptedTo, type SavedRun, unsolved } from '../run-state.ts';
+import { MET } from './expected-cluster.ts';
+
+export interface RunAfterEdit {
+  readonly run: SavedRun;
+  /** Index of the first step whose work the learner has not finished. */
+  readonly openStep: number;
+  /** The step at which the learner left is gone. */
+  readonly isMoved: boolean;
+  /** A step that the learner has done comes later now, so their cluster is ahead of it. */
+  readonly isAhead: boolean;
+}
+
+/** New tasks before the learner's place count as done, and not as skipped. The last task is never given away. */
+export function runAfterEdit(lesson: Lesson, saved: SavedRun): RunAfterEdit {
+  const [before, stepIds] = [saved.stepIds ?? releasedStepIds(lesson), stepIdsOf(lesson)];
+  const state = adaptedTo({ ...AT_START, ...saved.state }, before, lesson);
+  const task = lastTask(lesson);
+  const hadWork = unsolved(Object.keys(saved.state.goals), saved.state).length > 0;
+  const hasWork = hadWork && unsolved(Object.keys(task.goals), state).length > 0;
+  const farthest = hasWork ? Math.min(state.farthest, task.step) : state.farthest;
+  const passed = lesson.steps.slice(0, farthest).flatMap(({ goals }) => goals);
+  const added = passed.filter((goal) => !Object.hasOwn(saved.state.goals, goal));
+  const { goals = [] } = lesson.steps[farthest] ?? {};
+  const isStepSolved = goals.length > 0 && unsolved(goals, state).length === 0;
+  // The premise of an earlier difference may be gone.
+  const standings = Object.entries(state.standings ?? {}).map(([id, { isBegun }]) => [id, { isBegun }]);
+  return {
+    run: {
+      ...saved,
+      stepIds,
+      state: {
+        ...state,
+        stepIndex: Math.min(state.stepIndex, farthest),
+        farthest,
+        solved: [...state.solved, ...added],
+        goals: { ...state.goals, ...Object.fromEntries(added.map((goal) => [goal, MET])) },
+        standings: Object.fromEntries(standings),
+      },
+    },
+    openStep: isStepSolved ? Math.min(farthest + 1, stepIds.length - 1) : farthest,
+    isMoved: before !== undefined && !stepIds.includes(before[saved.state.stepIndex] ?? ''),
+    isAhead: before?.slice(0, saved.state.farthest).some((id) => stepIds.indexOf(id) > farthest) === true,
+  };
+}
