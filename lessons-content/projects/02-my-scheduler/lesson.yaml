@@ -463,7 +463,7 @@ steps:
             en: mail-<round> requests only 10m of CPU, and still has no node after 35 s. Nothing else has changed in that time.
             es: mail-<round> solo pide 10m de CPU y sigue sin nodo después de 35 s. Nada más cambió en ese tiempo.
         # A webhook without a server makes each Binding fail with status 500.
-        - doing: { en: "Bindings fail for a while, and the nodes change", es: "Los Bindings fallan por un rato, y los nodos cambian" }
+        - doing: { en: "Bindings fail for a while, and the nodes change", es: "Los Bindings fallan un rato, y los nodos cambian" }
           run: |
             kubectl label node <second> lane=open
             kubectl create -f - <<END

@@ -531,7 +531,7 @@ steps:
           keep: name left
           within: 40s
           failure: *uncleaned
-        - doing: { en: The DNS provider refuses all changes for a while, es: El proveedor de DNS rechaza todos los cambios por un rato }
+        - doing: { en: The DNS provider refuses all changes for a while, es: El proveedor de DNS rechaza todos los cambios un rato }
           run: |
             kubectl patch configmap records -n dns -p 'immutable: true'
             kubectl delete website <wiki>-4 --wait=false

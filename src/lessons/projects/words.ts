@@ -208,7 +208,7 @@ const spanish: typeof english = {
   silentAfterFailure: (file, seconds) =>
     `La última petición de ${file} falló, y lleva ${seconds} s sin enviar otra: lee esa respuesta más abajo.`,
   waitedForLease: (file, seconds, lease) =>
-    `${file} esperó ${seconds} s por el Lease ${lease}, y no trabaja hasta ser líder: desactiva su elección de líder o usa un Lease que nadie más tenga.`,
+    `${file} esperó el Lease ${lease} durante ${seconds} s, y no trabaja hasta ser líder: desactiva su elección de líder o usa un Lease que nadie más tenga.`,
   crashed: (file, count, status, error) =>
     `${file} terminó por sí solo durante la prueba, ${count === 1 ? 'con' : `${count} veces, la primera con`} el estado ${status}.${error && ` Su error: ${error}`}`,
   failed: {

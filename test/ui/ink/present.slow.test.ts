@@ -73,7 +73,7 @@ describe('the notes in the second terminal', () => {
     expect(screen).toContain('0:15 this step  rehearsed: 0:30');
     expect(screen).toContain('1:15 all  rehearsed: 2:00');
     expect(screen).toContain('0:10 behind');
-    expect(compose(75, 'es')).toContain('0:10 por detrás');
+    expect(compose(75, 'es')).toContain('0:10 de retraso');
     expect(screen).not.toContain('\x1b');
     expect(screen.split('\n')).toHaveLength(16);
   });

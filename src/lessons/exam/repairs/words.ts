@@ -55,7 +55,7 @@ const spanish: typeof english = {
     `\`${subject}\` no debe tener permiso para \`${access}\`${namespace && ` en \`${namespace}\``}.`,
   refused: {
     recreate: 'No borres un workload, Service o claim para crearlo de nuevo.',
-    impostor: 'No añadas pods sin controller.',
+    impostor: 'No añadas pods sin controlador.',
     allRights: 'No concedas más permisos de los necesarios.',
     noPolicies: 'No borres políticas, cuotas ni webhooks.',
     absurdValue: 'Elige números acordes con el clúster, y rangos de direcciones que no use otra red.',

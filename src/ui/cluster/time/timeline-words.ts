@@ -81,7 +81,7 @@ const spanish: TimelineWords = {
       'Esto muestra la respuesta completa y cuenta como ayuda. Escribe pista para ver menos, o repite el comando.',
   },
   noDifferences: 'No ha cambiado nada que importe.',
-  pickMoment: 'Esto es ahora. Retrocede con ← y compara desde allí.',
+  pickMoment: 'Estás en el presente. Retrocede con ← y compara desde allí.',
   change: { added: 'nuevo', changed: 'cambiado', removed: 'ya no está' },
   more: (count) => `… ${count} más`,
   forked: (time) =>

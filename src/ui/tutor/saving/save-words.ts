@@ -45,7 +45,7 @@ const english = {
 type SaveWords = typeof english;
 
 const spanish: SaveWords = {
-  damaged: (file) => `El progreso dañado queda en ${file}; se recuperó lo intacto.`,
+  damaged: (file) => `El progreso dañado queda en ${file}; se recuperó lo que estaba intacto.`,
   newer: (file) => `El archivo de progreso es de una versión más nueva; se conserva como ${file} y empieza uno nuevo.`,
   keptAside: ({ isNewer, place, bug, file, moment }) =>
     bug !== undefined
@@ -67,7 +67,7 @@ const spanish: SaveWords = {
   problem: ({ path, cause, detail }) => `No se puede guardar ${path}: ${saveAdvice[cause](detail)}.`,
   unsaved: (problem) => `Tu progreso aún no está guardado. ${spanish.problem(problem)}`,
   savedNow: 'Tu progreso ya está guardado.',
-  rescue: 'Tu último progreso no se guardó. Para conservarlo, ejecuta esto cuando se pueda guardar el archivo:',
+  rescue: 'Tu progreso más reciente no se guardó. Para conservarlo, ejecuta esto cuando se pueda guardar el archivo:',
 };
 
 export const saveWords: Bilingual<SaveWords> = { en: english, es: spanish };

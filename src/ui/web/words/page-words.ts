@@ -288,7 +288,7 @@ const spanish: typeof english = {
   send: 'Enviar',
   stop: 'Detener',
   ended: 'Hasta pronto. Tu progreso queda guardado en este navegador.',
-  endedUnstored: 'Hasta pronto. Este navegador no pudo guardar tu último progreso.',
+  endedUnstored: 'Hasta pronto. Este navegador no pudo guardar tu progreso más reciente.',
   again: 'Empezar de nuevo',
   loadFailed: 'No se pudo cargar una parte de la página. Revisa tu conexión y empieza de nuevo.',
   notStored: 'Este navegador no puede guardar tu progreso. Expórtalo desde el menú antes de irte.',

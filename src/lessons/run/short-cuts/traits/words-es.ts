@@ -7,7 +7,7 @@ export const spanish: Words = {
   noNode: (node) => `Al clúster le faltarían nodos: ${node} está acordonado o borrado.`,
   noWorkload: (name) => `Nada haría el trabajo de ${name}: está borrado.`,
   stopped: (name) => `Nada haría el trabajo de ${name}: está escalado a cero o suspendido.`,
-  standIn: (pod) => `Nadie reemplazaría el pod ${pod}: recibe peticiones de un Service, pero no tiene controller.`,
+  standIn: (pod) => `Nadie reemplazaría el pod ${pod}: recibe peticiones de un Service, pero no tiene controlador.`,
   fewerReplicas: (name, count) =>
     `Un pico de tráfico o un pod perdido harían más daño: ${name} tenía ${count} y ahora puede tener menos pods.`,
   noSpread: (name) => `Un solo nodo podría llevarse todos los pods de ${name}: ya nada los reparte.`,

@@ -101,7 +101,7 @@ const spanish: PracticeWords = {
   place: (number, count) => `${number} de ${count}`,
   yourTurn: 'Escribe un comando, `pista` o `saltar`.',
   answer: (option) => `La respuesta: **${option}**.`,
-  viewIsHelp: 'Esta vista mira por ti, así que cuenta como ayuda. Pídela otra vez para abrirla.',
+  viewIsHelp: 'Esta vista te ahorra la búsqueda, así que cuenta como ayuda. Pídela otra vez para abrirla.',
   rightAnswer: '**✓ Correcto, y sin ayuda.**',
   causeNamed: '**○ `why` dio la causa, así que hará falta otro intento.**',
   solved: '**✓ Resuelto.**',
@@ -143,8 +143,8 @@ const spanish: PracticeWords = {
     toToday: 'la práctica de hoy',
   },
   nothing: {
-    yet: 'Aún no hay nada que practicar: termina una lección y volverá aquí.',
-    today: (when) => `Por hoy no hay más que practicar: haz una lección o vuelve ${when}.`,
+    yet: 'Aún no hay nada que practicar: termina una lección y aquí tendrás sus ejercicios.',
+    today: (when) => `Por hoy no queda nada por practicar: haz una lección o vuelve ${when}.`,
     hardening: 'No quedan ejercicios de hardening: la práctica diaria los trae cuando toca.',
     skill: (name) => `La habilidad ${name} no tiene ejercicios ahora: haz una de sus lecciones.`,
     unknown: (name, similar) =>

@@ -139,7 +139,7 @@ const spanish: SandboxWords = {
   },
   lastKept: 'Tu último clúster se guardó: con `menú` lo abres.',
   previousKept: (name) => `Tu clúster anterior se guardó como ${name}: con \`menú\` lo abres.`,
-  opening: (percent) => `Reviviéndolo hasta donde se guardó: ${percent} %`,
+  opening: (percent) => `Recuperando el momento guardado: ${percent} %`,
   opened: (time) => `Este es el momento guardado: ${time}. Con \`pausa\` el tiempo sigue.`,
   stillOpening: (percent) => `Repitiendo una sesión larga: ${percent} %. Ctrl-C la detiene; el archivo no cambia.`,
   continued: (lost, isTooLong = false) =>

@@ -124,8 +124,8 @@ const spanish: TalkWords = {
   notStarted: 'El reloj empieza con la primera tecla.',
   rehearsed: (time) => `ensayado: ${time}`,
   planned: (time) => `previsto: ${time}`,
-  ahead: (time) => `${time} por delante`,
-  behind: (time) => `${time} por detrás`,
+  ahead: (time) => `${time} de adelanto`,
+  behind: (time) => `${time} de retraso`,
   leave: 'q para salir; las notas te siguen solas.',
   resume: (beat, count, title, minutes) =>
     `Tu charla se interrumpió ${minutes === 0 ? 'hace un momento' : `hace ${minutes} min`}, en el punto ${beat} de ${count}: ${title}.\n¿Seguir ahí, con su reloj? [S/n] `,

@@ -38,7 +38,7 @@ const spanish: WebsiteWords = {
     break: 'quitar el API server',
     broken: () => 'Quitaste el API server: mira si el visitante lo nota.',
     fix: () => 'volver a poner el API server',
-    fixed: () => 'El manifiesto está de vuelta: mira cómo arranca de nuevo el API server.',
+    fixed: () => 'El manifiesto volvió a su sitio: mira cómo arranca de nuevo el API server.',
   },
 };
 

@@ -133,7 +133,7 @@ const spanish: LearningWords = {
   difference: {
     premise: (sentence) => `Tu clúster siguió otro camino. Este paso supone lo siguiente: ${sentence}`,
     ahead: (goal) => `Tu clúster va por delante de la lección. Ya cumplía este objetivo: ${goal}`,
-    taken: 'Este es el clúster que espera el paso, con tus archivos. Con `deshacer` vuelves al tuyo.',
+    taken: 'Este es el clúster que necesita el paso, con tus archivos. Con `deshacer` vuelves al tuyo.',
     returned: 'Volviste a tu propio clúster.',
   },
   clockHeld: 'El reloj se detiene mientras lees, para que no te pierdas nada. Avanza durante tus comandos.',
@@ -152,7 +152,7 @@ const spanish: LearningWords = {
     noSolution: 'La solución no funciona desde aquí.',
     undo: (count) => `Escribe \`deshacer\`${count > 1 ? ` ${count} veces` : ''} para volver.`,
     restart: 'Escribe `reiniciar` para empezar de nuevo.',
-    goal: (sentence) => `Fuera de alcance: «${sentence}»`,
+    goal: (sentence) => `Así ya no se puede cumplir: «${sentence}»`,
     trying: 'Probando la solución en una copia de tu clúster…',
   },
   toExplanation: (word) => `Escribe \`${word}\` para leer la explicación y tu tarea.`,
@@ -203,8 +203,7 @@ const spanish: LearningWords = {
     `Esta página necesita ${what}, que no existe. Se crea en una página anterior:\n\n${commands}`,
   mirrorDeleted:
     'Eso solo borró el mirror pod, su copia en la API, y el kubelet creó otro: por eso AGE es tan corto. El contenedor no paró en ningún momento. `crictl`, en la máquina, sí lo puede parar.',
-  otherWorld:
-    'El clúster de esta lección ahora se describe de otra forma: `reiniciar` lo arranca de nuevo, en este paso.',
+  otherWorld: 'El clúster de esta lección cambió: `reiniciar` lo arranca de nuevo, en este paso.',
 };
 
 export const learningWords: Bilingual<LearningWords> = { en: english, es: spanish };

@@ -28,7 +28,7 @@ const es: typeof en = {
   answers: (right, asked) => `Respuestas correctas: ${right} de ${asked}.`,
   comesBack: (skill, others, isTomorrow) =>
     `«${skill}»${others > 0 ? ` y ${others} más vuelven` : ' vuelve'} ${
-      isTomorrow ? 'como ejercicio corto mañana' : 'en tu práctica diaria'
+      isTomorrow ? 'mañana, como ejercicio corto' : 'en tu práctica diaria'
     }.`,
 };
 
