@@ -1,5 +1,7 @@
 /** The releases saved the number of a step. The lessons have other steps now. */
 import { expect, test } from 'vitest';
+import { formerStepsOf, stepInPlaceOf } from '../../src/lessons/format/lesson/former-steps.ts';
+import { plainStep } from '../../src/lessons/format/lesson/lesson.ts';
 import { releasedStepIds, savedStep } from '../../src/lessons/format/lesson/step-after-edit.ts';
 import { hasGoals } from '../../src/lessons/format/lesson/tasks.ts';
 import releasedSteps from '../../src/shell/released/lesson-steps.json' with { type: 'json' };
@@ -23,6 +25,16 @@ test('saved progress continues at the same step, or at one between its neighbour
     }
     if (before.length > 0) expect(before, lesson.id).toContain(lesson.steps[task]?.id);
   }
+});
+
+test('a link of release 1.4.0 finds a step by its id or its number, also in a lesson that has lost it', () => {
+  for (const lesson of lessons)
+    for (const [index, id] of formerStepsOf(lesson)?.ids.entries() ?? [])
+      expect(lesson.steps[stepInPlaceOf(lesson, id) ?? -1], `${lesson.id} ${index} ${id}`).toBeDefined();
+  const whole = lessons.find(({ id }) => id === 'first-manifest')!;
+  const cut = { ...whole, steps: ['read', 'write', 'fix', 'debrief'].map((id) => plainStep(id)) };
+  const found = ['apply', 'sam', '7', '8', '0', 'never'].map((step) => stepInPlaceOf(cut, step));
+  expect(found).toEqual([1, 2, 3, undefined, undefined, undefined]);
 });
 
 test('the fifth of six steps of behind-the-first is still its task', () => {
