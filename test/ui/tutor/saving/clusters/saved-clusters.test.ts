@@ -211,5 +211,5 @@ test('a saver without a file is never taken, and knows in which cluster the lear
   expect(saver.isTaken()).toBe(false);
   expect(saver.lessonOf(lesson)).toMatchObject({ beganAtUs: 5, inputsBefore: 2 });
   saver.restart(played as never, lesson);
-  expect(saver.lessonOf(lesson)).toEqual(lesson);
+  expect(saver.lessonOf(lesson)).toEqual({ ...lesson, stepsAs: expect.any(String) });
 });
