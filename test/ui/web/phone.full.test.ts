@@ -60,6 +60,27 @@ for (const link of ['scheduler&step=2', 'pod-network'])
     await expect.poll(() => smallestPrint(learner)).toBeGreaterThanOrEqual(11);
   });
 
+inBrowser(
+  'the first screen has its Start, and a task of the first steps is composed or asks for a keyboard',
+  async () => {
+    const home = await visit(await serveWeb(), { ...phone, viewport: { width, height: 664 } });
+    await home.sees('Start');
+    expect((await boxOf(home, '.pitch .highlighted')).y).toBeLessThan(300);
+
+    const learner = await open('first-deployment&step=create');
+    await learner.taps('Componer');
+    const words = ['kubectl', 'create', 'deployment', 'web', '--image=', 'nginx:1.27', '--replicas=', '3'];
+    for (const name of words) await learner.page.locator('.choices').getByRole('button', { name, exact: true }).tap();
+    await expect.poll(() => learner.page.getByRole('textbox').inputValue()).toContain('--replicas=3');
+    await learner.taps('Ejecutar');
+    await learner.sees('deployment.apps/web created');
+    expect(await smallestPrint(learner)).toBeGreaterThanOrEqual(11);
+
+    const writer = await open('first-manifest&step=write');
+    await writer.page.getByText('Esta tarea necesita un teclado.').waitFor();
+  },
+);
+
 inBrowser('an option stays in its place when it is chosen', async () => {
   const learner = await open('must-specify');
   const option = learner.page.locator('.option').last();

@@ -3,6 +3,7 @@
 import type { MarkedToken, Token, Tokens } from 'marked';
 import { blockTokensOf, inlineTokensOf } from '../../../lessons/format/schema/markdown-tokens.ts';
 import { entriesOfCode, hasCommands } from '../../../lessons/texts/commands-in.ts';
+import { isCommand } from '../../../lessons/texts/commands-in-prose.ts';
 import { partsOfStrip, spokenStrip } from '../../../lessons/texts/strip-block.ts';
 import { plainText } from '../../../sim/lib/schema/plain-text.ts';
 import { splitYamlLine } from '../../tutor/prompt/text-editor/yaml-lines.ts';
@@ -145,7 +146,9 @@ function lessonCode(text: string, language: string | undefined): Rich | Rich[] {
     );
   if (language === 'yaml')
     return { tag: 'pre', children: commentedLines(text, true), use: { kind: 'pattern', text, path: undefined } };
-  return / # /.test(text) ? element('pre', ...commentedLines(text, false)) : codeBlock(text);
+  // A table scrolls, but a phone must show the whole of an example to copy from.
+  const wraps = / # /.test(text) || text.split('\n').every(isCommand);
+  return wraps ? element('pre', ...commentedLines(text, false)) : codeBlock(text);
 }
 
 /** The rows of signs become grids, because a font gives the signs different widths. The last row is the legend. */

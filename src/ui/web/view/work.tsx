@@ -64,6 +64,11 @@ export function WorkView({
           </button>
         )}
         {isPromptIdle && <PromptButton composes={prompt.canCompose === true && !hasMainButton} />}
+        {prompt?.canCompose && !isPictureFirst && !hasMainButton && !work.needsKeyboard && (
+          <Control className="button to-choices" action={{ kind: 'compose', line: '' }}>
+            {words.compose}
+          </Control>
+        )}
       </Buttons>
     </main>
   );

@@ -143,3 +143,34 @@ it('a call to the tier after the next passes above the Service between them', ()
   const ys = [...drawing.wires[0]!.path.matchAll(/[\d.-]+[ ,]([\d.-]+)/g)].map(([, y]) => Number(y));
   expect(Math.min(...ys)).toBeLessThan(between.y);
 });
+
+it('on a phone, pods that are gone become a count before the others lose their names', () => {
+  const gone = [...'abcdefghij'].map((letter) => pod(`old${letter}`, 'gone'));
+  const owners = [owner('Deployment', 'web', gone), owner('Deployment', 'menu', [pod('qs8sz'), pod('zvt6g')])];
+  const scene = byOwner(owners.map((each) => group([tier({ owners: [each] })])));
+  expect(textsOf(drawByOwner(scene, rooms.phone))).toEqual(expect.arrayContaining(['qs8sz', 'oldj', '×6']));
+});
+
+it("a lesson's button sits on its thing, and below the picture where its pod is only counted", () => {
+  const buttonsIn = (count: number, room: typeof rooms.phone) => {
+    const pods = Array.from({ length: count }, (_, index) => pod(`p${index}`));
+    const controls = pods.map(
+      ({ key, name }): PictureControl => ({
+        kind: 'send',
+        at: key,
+        name: 'Hang',
+        pod: name,
+        label: name,
+        line: 'hang',
+        isListed: true,
+      }),
+    );
+    const { shapes } = drawByOwner(byOwner([group([tier({ owners: [owner('Deployment', 'web', pods)] })])]), {
+      ...room,
+      controls,
+    });
+    return shapes.flatMap(({ buttons = [], kind }) => buttons.map(({ text }) => `${kind}: ${text}`));
+  };
+  expect(buttonsIn(2, rooms.phone)).toEqual(['pod: Hang', 'pod: Hang']);
+  expect(buttonsIn(20, rooms.phone)).toEqual(['text: Hang p0']);
+});

@@ -28,6 +28,9 @@ const tiles = {
   signs: { width: 22, height: 25 },
 };
 
+/** So many small pods fill a row of a phone. */
+const mostWithGone = 6;
+
 function formOf({ isTight, level }: Context): keyof typeof tiles {
   return level.pods !== 'names' ? 'signs' : isTight ? 'small' : 'large';
 }
@@ -123,7 +126,13 @@ export function podsPiece(context: Context, key: string, pods: Pods, most: numbe
       most,
       [10, 4],
     );
-  const pieces = pods.listed.map((pod) => podPiece(context, pod, options));
+  const counted = context.isTight ? surplusOfGone(pods.listed) : [];
+  const pieces = [
+    ...pods.listed.filter((pod) => !counted.includes(pod)).map((pod) => podPiece(context, pod, options)),
+    ...counted
+      .slice(0, 1)
+      .map((pod) => within(countPiece(key, { ...pod, count: counted.length }), { height: tiles[form].height })),
+  ];
   const left = pods.total - pods.listed.length;
   const more =
     left > 0 ? loose(`more ${key}`, within(text(`+${left}`, 'title'), { height: tiles[form].height })) : nothing;
@@ -132,6 +141,13 @@ export function podsPiece(context: Context, key: string, pods: Pods, most: numbe
   const least = form === 'large' ? { width: 80, height: tiles.large.height + 21 } : {};
   const cells = pieces.map((piece) => within(piece, least, 0.5, 0));
   return flow([...cells, more], most, form === 'signs' ? [4, 4] : [form === 'large' ? 12 : 10, 14]);
+}
+
+/** Pods that are gone become a count before they cost a small picture its shape. The count takes the room of two. */
+function surplusOfGone(listed: readonly Pod[]): Pod[] {
+  const gone = listed.filter(({ lifecycle }) => lifecycle === 'gone');
+  const surplus = listed.length > mostWithGone ? gone.slice(0, listed.length - mostWithGone + 2) : [];
+  return surplus.length > 1 ? surplus : [];
 }
 
 function countPiece(key: string, { count, health, lifecycle }: PodCount): Piece {
