@@ -146,9 +146,16 @@ function lessonCode(text: string, language: string | undefined): Rich | Rich[] {
     );
   if (language === 'yaml')
     return { tag: 'pre', children: commentedLines(text, true), use: { kind: 'pattern', text, path: undefined } };
-  // A table scrolls, but a phone must show the whole of an example to copy from.
-  const wraps = / # /.test(text) || text.split('\n').every(isCommand);
-  return wraps ? element('pre', ...commentedLines(text, false)) : codeBlock(text);
+  if (/ # /.test(text)) return element('pre', ...commentedLines(text, false));
+  return text.split('\n').every(isCommand) ? exampleOf(text) : codeBlock(text);
+}
+
+/** A table scrolls, but a phone must show the whole of a command to copy from. It wraps between its words. */
+function exampleOf(text: string): Rich {
+  const parts = text
+    .split(/(?<=\s)(-\S{1,30})(?=\s|$)/)
+    .map((part, index) => (index % 2 === 0 ? part : span('flag', part)));
+  return element('pre', span('code-line', span('code-part', ...parts)));
 }
 
 /** The rows of signs become grids, because a font gives the signs different widths. The last row is the legend. */

@@ -40,7 +40,9 @@ export function groupsPiece(context: Context, groups: readonly Group[], all: rea
 
 /** Saves laying out a large scene in every form, several times a second. */
 function mayFit({ isTight, level }: Context, groups: readonly Group[], form: Form, { height, width }: Size): boolean {
-  const pods = groups.flatMap(({ tiers }) => tiers).reduce((sum, tier) => sum + podsIn(tier).listed.length, 0);
+  const listed = groups.flatMap(({ tiers }) => tiers.flatMap((tier) => podsIn(tier).listed));
+  // Most pods that are gone become a count.
+  const pods = listed.filter(({ lifecycle }) => lifecycle !== 'gone').length;
   const podArea = isTight ? namedPodArea.small : namedPodArea.large;
   if (level.pods === 'names' && pods > fewPods && pods * podArea > width * height) return false;
   const longest = Math.max(...groups.map(({ tiers }) => tiers.length));
