@@ -2,9 +2,9 @@ id: first-look
 track: tour
 level: 1
 minutes: 4
-concepts: [Deployment, ReplicaSet, Pod, reconciliation]
+concepts: [Deployment, Pod, reconciliation]
 skills: [look-around]
-teaches: { commands: [kubectl get, kubectl scale], terms: [container, Deployment, kubectl, pod, API server, controller, etcd, kubelet, node, ReplicaSet, scheduler] }
+teaches: { commands: [kubectl get, kubectl scale], terms: [kubectl, pod, Deployment, node, control plane] }
 certs: [CKAD/workload-types, CKAD/cli-monitoring, KCNA/core-concepts]
 mode: worked
 sources:
@@ -13,24 +13,25 @@ sources:
   - "talk 94: Lifecycle of items"
 world:
   cluster: small
-  manifests: [web.yaml]
+  manifests: [web.yaml, visitor.yaml]
   breaks:
     - { at: 5s, clock: "03:10", run: "kubectl scale deployment web --replicas=0" }
-    - { at: 7s, clock: "08:30" }
-picture: [service/web]
+    # The visitor needs this time to fill its strip.
+    - { at: 7s, clock: "08:29" }
+    - { at: 40s, clock: "08:30" }
+picture: [machines, service/web, deployment/web]
+requests: visitor
 marks: { at: deployment/web, en: scaled to 0 replicas, es: escalado a 0 réplicas }
-changeLog:
-  - { en: "03:10 nightly script: “save power” ran without errors", es: "03:10 script nocturno: «ahorrar energía» terminó sin errores" }
 premises:
   # Three is the repair, which the tutor notices by itself.
   none: { like: { target: deployment/web, has: { spec: { replicas: { $any: [0, 3] } } } } }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: suspect, premise: none, ask: { options: [nodes, wanted, image], answer: wanted, evidence: ["0/0", "replicas: 0", "0 desired"] } }
-  - { id: predict, premise: none, ask: { options: [nothing, pods-start, needs-images], answer: pods-start, observeAt: fix } }
+  - { id: suspect, premise: none, ask: { options: [nodes, wanted, crashed], answer: wanted, evidence: ["0/0", "replicas: 0", "0 desired"] } }
   - { id: fix, goals: [running] }
-  - { id: chain, show: [trace] }
-  - { id: debrief }
+  - { id: who, ask: { options: [kubectl, cluster, visit], answer: cluster, observeAt: chain } }
+  - { id: chain, picture: [machines, service/web, deployment/web, control-plane] }
+  - { id: debrief, controls: [deployment/web] }
 goals:
   running:
     podsReady: { namespace: default, selector: app=web, count: 3, of: deployment/web }

@@ -1,12 +1,13 @@
 /** Records which evidence the learner has seen: printed lines that support the right answer of a question. */
 import type { Lesson } from '../format/lesson/lesson.ts';
+import { isTableHeader, tableExcerpt } from './table-excerpt.ts';
 
 const longestLine = 2_000;
 const excerptLength = 100;
 /** An excerpt begins at most this far before the text, so that a narrow screen still shows the text. */
 const leadLength = 44;
 
-/** The recorded evidence as plain data: expected text → the line that contained it. */
+/** The recorded evidence as plain data: expected text → the line that contained it, below its header if it is the row of a table. */
 export interface SavedEvidence {
   readonly evidence: Readonly<Record<string, string>>;
   readonly outcomes: Readonly<Record<string, string>>;
@@ -50,11 +51,14 @@ export function createEvidenceRecorder(lesson: Pick<Lesson, 'steps'>, kept?: Sav
   const commands = new Set(kept?.commands);
   const deletedPods = new Set(kept?.deletedPods);
   let unfinished = '';
+  let header = '';
   const read = (line: string) => {
     const [, name, namespace] = podDeleted.exec(line) ?? [];
     if (name !== undefined) deletedPods.add(`${namespace}/${name}`);
-    evidence.read(line);
-    outcomes.read(line);
+    if (line === '') header = '';
+    const isHeader = isTableHeader(line);
+    for (const memory of [evidence, outcomes]) memory.read(line, isHeader ? '' : header);
+    if (isHeader) header = line;
   };
   const find = (memory: Memory, texts: readonly string[]) => {
     if (unfinished !== '') read(unfinished);
@@ -72,7 +76,10 @@ export function createEvidenceRecorder(lesson: Pick<Lesson, 'steps'>, kept?: Sav
       unfinished = (lines.pop() ?? '').slice(0, longestLine);
       for (const line of lines) read(line);
     },
-    ran: (line) => commands.add(collapseSpaces(line)),
+    ran(line) {
+      header = '';
+      commands.add(collapseSpaces(line));
+    },
     hasRun: (line) => commands.has(collapseSpaces(line)),
     seen: (texts) => find(evidence, texts),
     shown: (texts) => find(outcomes, texts),
@@ -102,7 +109,7 @@ export function hasOneOf(output: string, texts: readonly string[]): boolean {
 
 interface Memory {
   keep(): Readonly<Record<string, string>>;
-  read(line: string): void;
+  read(line: string, header: string): void;
   find(texts: readonly string[]): string | undefined;
   forget(texts: readonly string[]): void;
 }
@@ -113,11 +120,11 @@ function createMemory(texts: readonly string[], kept: Readonly<Record<string, st
   const wanted = new Set(texts.filter((text) => !found.has(text)));
   return {
     keep: () => Object.fromEntries(found),
-    read(line) {
+    read(line, header) {
       for (const text of wanted) {
         const excerpt = excerptWith(line, text);
         if (excerpt === undefined) continue;
-        found.set(text, excerpt);
+        found.set(text, tableExcerpt(header, line, collapseSpaces(text)) ?? excerpt);
         wanted.delete(text);
       }
     },

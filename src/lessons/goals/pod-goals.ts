@@ -30,6 +30,8 @@ export function unmetPods(cluster: ClusterView, predicate: PredicateOf<'podsRead
     const isTotal = selected.length === count || owners.some((owner) => at(owner, 'spec', 'replicas') === count);
     const symptom: Sentence = (words) =>
       words[isTotal ? 'podsReady' : 'readyCount'](ready, count, ownerName(predicate));
+    if (selected.length === 0 && of !== undefined && at(owners[0], 'spec', 'replicas') === 0)
+      return lack(symptom, (words) => words.scaledToZero(partsOfTarget(of).name));
     if (selected.length === 0) return lack(symptom, whereElse(cluster, namespace, selector));
     return explain(
       lack(symptom, joined(symptom, firstTrouble(selected) ?? ((words) => words.noMorePods))),

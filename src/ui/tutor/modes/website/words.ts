@@ -4,7 +4,7 @@ import type { Bilingual } from '../../../../sim/lib/language.ts';
 
 const english = {
   preparing: 'Starting the website…',
-  runs: (speed: number) => `This cluster is running, at ${speed}× speed.`,
+  runs: (speed: number) => `Running at ${speed}× speed.`,
   press: (key: string, offer: string) => `Press ${key} to ${offer}.`,
   visitors: 'visitors',
   node: {
@@ -25,7 +25,7 @@ export type WebsiteWords = typeof english;
 
 const spanish: WebsiteWords = {
   preparing: 'Arrancando el sitio web…',
-  runs: (speed) => `Este clúster está en marcha, a velocidad ${speed}×.`,
+  runs: (speed) => `En marcha, a velocidad ${speed}×.`,
   press: (key, offer) => `Pulsa ${key} para ${offer}.`,
   visitors: 'visitas',
   node: {

@@ -12,30 +12,30 @@ const english = {
     `${counted(exercises, 'exercise')}, ${counted(minutes, 'minute')}`,
   dueToday: (size: string) => `Today: ${size} · incidents, exams`,
   sandbox: 'Sandbox',
-  sandboxNote: 'Play with a copy of this cluster',
+  sandboxNote: 'Play with this cluster',
   sandboxAbout:
     'A cluster of your own with no task: type commands, break things with `fault inject`, watch every part, rewind and try again. There, `menu` starts other clusters and opens what was saved.',
   lists: {
     course: {
       name: courseWords.en.routes.course,
-      note: 'From your first pod to how each component works',
+      note: 'From pods to components',
       about:
         'After the first steps, each chapter shows one component at work: you break it, watch, and fix it. You can begin with any chapter.',
     },
     projects: {
       name: 'Build',
-      note: 'Your own application, scheduler or operator',
+      note: 'Applications, schedulers, operators',
       about:
         'You write the files, and trials test them: first your own application, then your own scheduler, kubelet and the rest of Kubernetes.',
     },
     practice: {
       name: 'Practice',
-      note: 'Daily exercises, incidents, CKA and CKAD exams',
+      note: 'Exercises, incidents, CKA, CKAD',
       about: 'Keep what you have learned, prepare for an exam, or be on call.',
     },
     present: {
       name: 'Present',
-      note: 'The talk, or a ten-minute demo of one component',
+      note: 'Talks and demos',
       about:
         'Large print for a projector, with votes. Space goes on, and types the commands for you. For speaker notes, run `npx k8s-descompuesto notes` in a second terminal. To present a Markdown file of your own: `npx k8s-descompuesto learn talk.md --present`.',
     },
@@ -142,30 +142,30 @@ const spanish: HomeWords = {
   sizeOfToday: (exercises, minutes) => `${counted(exercises, 'ejercicio')}, ${counted(minutes, 'minuto')}`,
   dueToday: (size) => `Hoy: ${size} · incidentes, exámenes`,
   sandbox: 'Modo libre',
-  sandboxNote: 'Juega con una copia de este clúster',
+  sandboxNote: 'Juega con este clúster',
   sandboxAbout:
     'Un clúster propio y sin tarea: escribe comandos, rompe cosas con `fault inject`, mira cada pieza, vuelve atrás y prueba otra vez. Allí, con `menú` empiezas otro clúster o abres lo guardado.',
   lists: {
     course: {
       name: courseWords.es.routes.course,
-      note: 'De tu primer pod a cómo funciona cada componente',
+      note: 'De los pods a los componentes',
       about:
         'Tras los primeros pasos, cada capítulo muestra cómo trabaja un componente: lo rompes, miras y lo arreglas. Puedes empezar por cualquiera.',
     },
     projects: {
       name: 'Construir',
-      note: 'Tu propia aplicación, scheduler u operador',
+      note: 'Aplicaciones, schedulers, operadores',
       about:
         'Tú escribes los archivos y unas pruebas los juzgan: primero tu propia aplicación; luego tu scheduler, tu kubelet y el resto de Kubernetes.',
     },
     practice: {
       name: 'Practicar',
-      note: 'Ejercicios diarios, incidentes, exámenes CKA y CKAD',
+      note: 'Ejercicios, incidentes, CKA, CKAD',
       about: 'Repasa lo que aprendiste, prepara un examen o haz una guardia.',
     },
     present: {
       name: 'Presentar',
-      note: 'La charla, o una demo de un componente en diez minutos',
+      note: 'Charlas y demos',
       about:
         'Letra grande para el proyector, con votaciones. Espacio avanza y escribe los comandos por ti. Para ver tus notas: `npx k8s-descompuesto notes` en otra terminal. Para presentar tu propio archivo Markdown: `npx k8s-descompuesto learn charla.md --present`.',
     },

@@ -86,8 +86,16 @@ function verdictNote(verdict: VerdictView, language: Language): LessonNote {
   const words = learning.verdict[isPrediction ? 'prediction' : 'hypothesis'];
   const correction = reply === undefined ? words.wrong(chosen, answer) : learning.reply(chosen, reply);
   const marked = isRight ? `✓ ${words.right(chosen)}` : `✗ ${correction}`;
-  const evidence = seen === '' || reply !== undefined ? '' : `  \n${learning.inOutput} ${quoted(seen)}`;
-  return { key, tone: isRight ? 'right' : 'wrong', markdown: `${asked}${marked}${evidence}` };
+  const markdown = `${asked}${marked}`;
+  const hasEvidence = seen !== '' && reply === undefined;
+  const said = hasEvidence ? withEvidence(markdown, `  \n${learning.inOutput} `, seen) : { markdown };
+  return { key, tone: isRight ? 'right' : 'wrong', ...said };
+}
+
+/** A line is quoted after `lead`. The row of a table stands below the note, with its header. */
+function withEvidence(markdown: string, lead: string, seen: string): Pick<Note, 'markdown' | 'output'> {
+  const output = seen.split('\n');
+  return output.length > 1 ? { markdown, output } : { markdown: `${markdown}${lead}${quoted(seen)}` };
 }
 
 function replyNotes(
@@ -103,6 +111,7 @@ function replyNotes(
     return [verdictNote({ ...verdict, isRight: chosen === answer, reply, seen: seen ?? '' }, language)];
   }
   if (seen === undefined) return [];
-  const markdown = seen === '' ? learning.noWitness : `${reply ? `${reply} ` : ''}${learning.doubt} ${quoted(seen)}`;
-  return [{ key: `doubt ${textOf(chosen)} ${seen}`, tone: 'remark', markdown, isTakenBack: true }];
+  const doubt = `${reply ? `${reply} ` : ''}${learning.doubt}`;
+  const said = seen === '' ? { markdown: learning.noWitness } : withEvidence(doubt, ' ', seen);
+  return [{ key: `doubt ${textOf(chosen)} ${seen}`, tone: 'remark', ...said, isTakenBack: true }];
 }
