@@ -123,7 +123,7 @@ test('Enter leads through `slowly` only once in the first steps', () => {
       .filter(isSlowly)
       .map(() => id),
   );
-  expect(offers).toEqual(['first-pod']);
+  expect(offers).toEqual(['first-look']);
 });
 
 test.each(paths)('the path %s teaches each command and term before a lesson needs it', (path) => {

@@ -13,7 +13,7 @@ world:
   cluster: small
   manifests: [cache.yaml]
   files: [crash.sh]
-picture: [nodes, pod/cache, pod/web, containers]
+picture: [nodes, pod/cache, pod/web, containers, addresses]
 premises:
   cache: { exists: pod/cache }
   web: { exists: pod/web }
@@ -21,16 +21,16 @@ premises:
   gone: { objects: { kind: pods, where: { metadata: { name: web } }, count: 0 } }
 steps:
   - { id: cluster, picture: [nodes] }
-  - { id: pod, premise: cache, picture: [nodes, pod/cache, containers] }
+  - { id: pod, premise: cache, picture: [nodes, pod/cache, containers, addresses] }
   - id: run
-    picture: [nodes, pod/cache, pod/web, containers]
+    picture: [nodes, pod/cache, pod/web, containers, addresses]
     goals: [running]
     solution: ["kubectl run web --image=nginx:1.27"]
     decoys: [["kubectl run web --image=redis:7"], ["kubectl run site --image=nginx:1.27"]]
-  - { id: crash, premise: web }
-  - { id: predict, premise: restarted, ask: { options: [back, gone, stopped], answer: gone, observeAt: delete } }
-  - { id: delete, premise: web }
-  - { id: again, premise: gone, goals: [newer] }
+  - { id: crash, premise: web, controls: [{ at: pod/web, en: Crash, es: Tumbar, run: sh crash.sh }] }
+  - { id: predict, premise: restarted, controls: [], ask: { options: [back, gone, stopped], answer: gone, observeAt: delete } }
+  - { id: delete, premise: web, controls: [pod/web] }
+  - { id: again, premise: gone, controls: [], goals: [newer] }
   - { id: debrief }
 goals:
   running:

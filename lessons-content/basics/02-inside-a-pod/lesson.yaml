@@ -12,7 +12,7 @@ teaches:
   terms: [event, kubelet, scheduler]
 needs:
   commands: [kubectl get, kubectl run, kubectl delete]
-  terms: [pod, container, image, node, kubectl]
+  terms: [pod, container, image, node, kubectl, control plane]
 world:
   cluster: single
   manifests: [pods.yaml]
@@ -22,21 +22,23 @@ premises:
   web: { exists: pod/web }
 steps:
   - { id: describe, premise: web }
-  - { id: logs, premise: web }
-  - { id: exec, premise: web }
+  - { id: logs, premise: web, controls: [{ at: pod/web, en: Logs, es: Logs, run: kubectl logs web }] }
+  - { id: exec, premise: web, controls: [] }
   - id: page
+    picture: [nodes, pod/web, containers, volumes]
     goals: [page]
-    solution: ["kubectl exec web -- sh -c 'echo Cafe Luna > /usr/share/nginx/html/index.html'"]
+    solution: ["kubectl exec web -- sh -c 'echo Café Luna > /usr/share/nginx/html/index.html'"]
     decoys: [["kubectl exec web -- echo Cafe Luna > index.html"]]
   - { id: predict, premise: page, ask: { options: [mine, original, error], answer: original, observeAt: restart, shownBy: ["Welcome to nginx"] } }
-  - { id: restart, premise: web }
+  - { id: restart, premise: web, controls: [{ at: pod/web, en: Crash, es: Tumbar, run: sh crash.sh }] }
   - id: database
-    picture: [nodes, pod/web, pod/db, containers]
+    picture: [nodes, pod/db, containers]
+    controls: []
     goals: [database]
     marks: { at: pod/db, en: POSTGRES_PASSWORD is not set, es: falta POSTGRES_PASSWORD }
   - { id: debrief }
 goals:
-  page: { reach: { from: pod/web, to: "http://localhost/", says: Cafe Luna }, stableFor: 0s }
+  page: { reach: { from: pod/web, to: "http://localhost/", says: Café Luna }, stableFor: 0s }
   database:
     like: { target: pod/db, has: { spec: { containers: [{ image: { $has: "postgres:17" } }] } }, ready: true }
     and:

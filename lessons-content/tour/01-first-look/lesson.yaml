@@ -19,7 +19,7 @@ world:
     # The visitor needs this time to fill its strip.
     - { at: 7s, clock: "08:29" }
     - { at: 40s, clock: "08:30" }
-picture: [machines, service/web, deployment/web]
+picture: [nodes, service/web, deployment/web]
 requests: visitor
 marks: { at: deployment/web, en: scaled to 0 replicas, es: escalado a 0 réplicas }
 premises:
@@ -30,7 +30,7 @@ steps:
   - { id: suspect, premise: none, ask: { options: [nodes, wanted, crashed], answer: wanted, evidence: ["0/0", "replicas: 0", "0 desired"] } }
   - { id: fix, goals: [running] }
   - { id: who, ask: { options: [kubectl, cluster, visit], answer: cluster, observeAt: chain } }
-  - { id: chain, picture: [machines, service/web, deployment/web, control-plane] }
+  - { id: chain, picture: [nodes, service/web, deployment/web, control-plane] }
   - { id: debrief, controls: [deployment/web] }
 goals:
   running:

@@ -99,6 +99,8 @@ export interface Attention {
   readonly picked: readonly string[];
   /** What the last command has asked for and found, such as `app=web and env=prod: 1 of 4 pods`; may be empty. */
   readonly caption: string;
+  /** The key of the node to which the API server has passed the last command on, as it does with `exec` and `logs`. */
+  readonly calledNode?: string | undefined;
 }
 
 /** A code span of the step's text, and the keys of the things that it names. */

@@ -9,6 +9,16 @@ export interface LastCommand {
   readonly read: ReadonlyMap<string, Mark>;
   readonly changed: ReadonlyMap<string, Mark>;
   readonly selection: Selection | undefined;
+  /** The last of its requests that a pod's node has answered. */
+  readonly call?: PodCall | undefined;
+}
+
+/** A request such as `exec` or `logs`, which the API server passes on to a pod's node. */
+export interface PodCall {
+  /** As kubectl names it. */
+  readonly verb: string;
+  /** The key of the pod. */
+  readonly pod: string;
 }
 
 /** One thing that the line has read or changed. */

@@ -19,9 +19,21 @@ export function connect({ scene, sheet, ways }: Sketch, senders: readonly string
 }
 
 export function drawFlights(sketch: Sketch, traffic: TrafficView | undefined): void {
+  drawCall(sketch);
   if (traffic) drawMessages(sketch, traffic);
   // In slow motion, only the message of the hop moves.
   if (!traffic?.replayed) drawTrip(sketch);
+}
+
+/** The way of `exec` or `logs`, from kubectl through the API server to the pod's node. */
+function drawCall(sketch: Sketch): void {
+  const { attention, nodes } = sketch.scene;
+  const node = nodes.find(({ key }) => key === attention.calledNode);
+  if (!node) return;
+  const [there = [], back = []] = ['laptop', node.name].map((id) => cellsAlong(sketch.ways.get(id) ?? []));
+  const way = [...there, ...back.toReversed()];
+  highlight(sketch, way, 'accent');
+  drawHead(sketch, way, 'accent');
 }
 
 function drawMessages(sketch: Sketch, traffic: TrafficView): void {

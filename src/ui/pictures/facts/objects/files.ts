@@ -18,9 +18,9 @@ import { endOfPath, firstRows, publicExcerptOf } from './excerpt.ts';
 import { claimAt, referencesOfPod, usersOf } from './references.ts';
 import { objectWordsIn } from './words.ts';
 
-/** Programs keep their own files here. */
+/** Programs keep their own files here. The pages of a web server are the user's. */
 const ofPrograms =
-  /^\/(dev|etc\/(passwd|group)|proc|run|sys|usr|var\/(cache|lib|log|run))(\/|$)|\/\.|\/lost\+found|\.pid$/;
+  /^\/(dev|etc\/(passwd|group)|proc|run|sys|usr(?!\/.*\/(html|htdocs)\/)|var\/(cache|lib|log|run))(\/|$)|\/\.|\/lost\+found|\.pid$/;
 /** A pod names the files that it has lost for this long. */
 export const lostSeconds = 60;
 const mostRemembered = 100;

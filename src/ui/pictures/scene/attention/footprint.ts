@@ -11,7 +11,7 @@ import { parseSelector, type Selector } from '../../../../sim/k8s/api/selector.t
 import type { ReplyChunk } from '../../../../sim/k8s/kubectl/connection.ts';
 import { at, has, integer, list, nameOf, namespaceOf, text } from '../../../../sim/lib/fields.ts';
 import { hostsOf } from '../../mechanism/change.ts';
-import type { LastCommand, Mark, Selection } from '../../subject/last-command.ts';
+import type { LastCommand, Mark, PodCall, Selection } from '../../subject/last-command.ts';
 
 interface ApiRequest extends ResourcePath {
   /** In the singular. */
@@ -21,14 +21,21 @@ interface ApiRequest extends ResourcePath {
   readonly selector: Selector | undefined;
 }
 
-/** A request for one of these runs on its pod, and changes no object. */
-const onPod = ['attach', 'exec', 'log', 'portforward', 'proxy'];
+/** A request for one of these subresources runs on its pod, and changes no object. The values are kubectl's verbs. */
+const onPod = new Map([
+  ['attach', 'attach'],
+  ['exec', 'exec'],
+  ['log', 'logs'],
+  ['portforward', 'port-forward'],
+  ['proxy', 'proxy'],
+]);
 
 export class Footprint implements LastCommand {
   readonly atUs: number;
   readonly read = new Map<string, Mark>();
   readonly changed = new Map<string, Mark>();
   selection: Selection | undefined;
+  call: PodCall | undefined;
   /** The pod that the terminal is in, or was in last. */
   terminal: ApiRequest | undefined;
   readonly #world: World;
@@ -59,7 +66,7 @@ export class Footprint implements LastCommand {
     if (input.type === 'request') {
       this.#revision = revisionOf(this.#world.kernel.state);
       const request = this.#requestOf(input.body);
-      if (!request || !onPod.includes(request.subresource)) return;
+      if (!request || !onPod.has(request.subresource)) return;
       this.terminal = request;
       this.#addRunOn(request, by);
     } else if (input.type === 'feed') {
@@ -80,11 +87,16 @@ export class Footprint implements LastCommand {
 
   #addAnswer(body: unknown, answer: ReplyChunk, by: TypedCommand | undefined): void {
     const request = this.#requestOf(body);
-    if (!request || onPod.includes(request.subresource)) return;
+    if (!request) return;
     const atUs = this.#world.now;
     const response = 'end' in answer && answer.end.ok ? answer.end.body : undefined;
     const status = 'item' in answer ? 200 : integer(response, 'status');
     const isAnswered = status >= 200 && status < 300;
+    const verb = onPod.get(request.subresource);
+    if (verb !== undefined) {
+      if (isAnswered) this.call = { verb, pod: targetOf(request.kind, request.namespace, request.name) };
+      return;
+    }
     if (request.namespace !== '' && (isAnswered || status === 404)) this.#addNamespace(request.namespace);
     if (!isAnswered) return;
     const bodies = 'item' in answer ? [answer.item].flat().map((event) => at(event, 'object')) : [at(response, 'body')];

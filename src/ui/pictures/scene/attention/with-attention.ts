@@ -9,6 +9,7 @@ import { commandOfStep, type Subject } from '../../subject/subject.ts';
 import type { ClusterScene } from '../cluster-scene.ts';
 import { drawnThingsOf } from '../drawn-things.ts';
 import { mentionsIn } from './mentions.ts';
+import { wayOfCall } from './pod-call.ts';
 import { pickedBy } from './selection.ts';
 
 const changeLastsUs = 4 * SECOND;
@@ -27,6 +28,7 @@ export function withAttention<Scene extends ClusterScene>(scene: Scene, subject:
     named: [...new Set(mentions.flatMap((mention) => mention.keys))],
     mentions,
     ...pickedBy(command, things, subject),
+    ...wayOfCall(command?.call, scene, focus?.stepText ?? ''),
   };
   // A selector makes the labels the most useful detail.
   const wantsLabels = attention.picked.length > 0 && !scene.askedDetails.includes('label');

@@ -5,6 +5,8 @@ import type { Pod as ApiPod, ReplicaSet } from '../../../../sim/k8s/api/types.ts
 import { isPart } from '../../../cluster/cluster-map.ts';
 import { objectThingOf } from '../../facts/objects/object-of.ts';
 import { chainOf, usesOf } from '../../facts/objects/references.ts';
+import { isBuilding } from '../../facts/objects/status.ts';
+import { justDeletedPods } from '../../facts/pods/ages.ts';
 import { ownerThingOf } from '../../facts/pods/owner-of.ts';
 import { noPods, type Thing } from '../../facts/thing.ts';
 import { calleesOf } from '../../facts/traffic/callees.ts';
@@ -114,10 +116,16 @@ function newestService(world: Subject['world']): string[] {
 function objectsOf(subject: Subject, chosen: readonly string[]): string[] {
   const claims = subject.entries.includes('volumes') ? chosen.flatMap((target) => usesOf(subject, target).claims) : [];
   const targets = [
-    ...chosen.filter((target) => !hasOwnPlace(target)),
+    ...chosen.filter((target) => !hasOwnPlace(target) || isAwaitedPod(subject, target)),
     ...claims.flatMap((claim) => chainOf(subject, claim)),
   ];
   return [...new Set(targets)];
+}
+
+/** A pod that the learner has yet to make is on no node. One that was deleted a moment ago still has its place there. */
+function isAwaitedPod(subject: Subject, target: string): boolean {
+  if (!target.startsWith('pod/') || !isBuilding(subject) || podsOfEntry(subject.world, target).length > 0) return false;
+  return !justDeletedPods(subject).some((pod) => targetOf(pod) === target);
 }
 
 function thingOf(subject: Subject, target: string): Thing {

@@ -42,7 +42,15 @@ export function planeWiringOf(scene: ByNodeScene, shapes: readonly Shape[], traf
   const lit = traffic?.flying.length
     ? flights.map(({ key, path }): Wire => ({ key, kind: 'request', health: 'working', path }))
     : [];
-  return { wires: [...wires, ...lit], flights, signs: signsOf(scene, ways, shapes) };
+  return { wires: [...wires, ...wiresOfCall(scene, ways), ...lit], flights, signs: signsOf(scene, ways, shapes) };
+}
+
+/** The way of `exec` or `logs`, from kubectl through the API server to the pod's node. */
+function wiresOfCall({ attention: { calledNode }, plane }: ByNodeScene, ways: Ways): Wire[] {
+  if (calledNode === undefined) return [];
+  return [ways.get(plane.you.key), ways.get(calledNode)?.toReversed()].flatMap((way, index) =>
+    way ? { key: `call ${index}`, kind: 'request', health: 'working', path: pathOf(way) } : [],
+  );
 }
 
 function waysOf({ nodes, plane }: ByNodeScene, shapes: readonly Shape[]): Ways {

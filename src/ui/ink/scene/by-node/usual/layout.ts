@@ -209,9 +209,12 @@ function drawBands(sketch: Sketch, pieces: Pieces, rows: Rows): void {
   const hub = plane ? drawPlane(sketch, plane, planeArea, centre, busY) : drawClosedPlane(sketch, planeArea, centre);
   if (busY !== undefined) drawBus(sketch, pieces, busY, hub);
   const below = [...noteRowsOf(pieces, rows), ...(rows.waiting > 0 ? [waiting] : [])];
-  for (const [down, row] of below.entries()) sheet.phrase(0, planeArea.y + rows.plane + down, row);
+  // A note about an object follows that object.
+  const isShelfFirst = sketch.scene.notes.some(({ at }) => sketch.scene.objects.some(({ key }) => key === at));
+  const top = planeArea.y + rows.plane;
+  for (const [down, row] of below.entries()) sheet.phrase(0, top + (isShelfFirst ? rows.objects : 0) + down, row);
   const shelf = shelves.find((each) => each.height <= rows.objects);
-  shelf?.draw(sheet, { x: 0, y: sheet.height - rows.objects, width: sheet.width, height: rows.objects });
+  shelf?.draw(sheet, { x: 0, y: isShelfFirst ? top : sheet.height - rows.objects, width: sheet.width, height: rows.objects });
 }
 
 /** The lines from the nodes and from kubectl to the API server, with the faults of the network on them. */

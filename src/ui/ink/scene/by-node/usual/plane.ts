@@ -248,8 +248,10 @@ export function drawClosedPlane(sketch: Sketch, { width, y }: Area, centre: numb
   const pill = separated([[span('(', 'border')], name, hosts, [span(')', 'border')]]);
   const x = Math.max(widthOf(start) + 4, Math.min(centre - Math.floor(widthOf(pill) / 2), width - widthOf(pill)));
   const length = x - widthOf(start) - 3;
-  const arrow =
-    you.health === 'broken' ? span(`${'╌'.repeat(length)}✗`, 'bad') : span(`${'─'.repeat(length)}▸`, 'border');
+  const open = scene.attention.calledNode
+    ? span(`${'━'.repeat(length)}▸`, 'accent')
+    : span(`${'─'.repeat(length)}▸`, 'border');
+  const arrow = you.health === 'broken' ? span(`${'╌'.repeat(length)}✗`, 'bad') : open;
   sheet.phrase(0, y, separated([start, [arrow], pill]));
   return { x: Math.max(centre, x + 2), y };
 }
