@@ -20,6 +20,9 @@ import { createWriteReader, isWriteRequest, type Write } from './writes.ts';
 
 /** A chain of causes ends at a longer wait. Otherwise periodic timers would make everything a consequence. */
 const longestLinkUs = 250_000;
+/** A container that ends this soon after the user's `exec` in its pod was ended by that command. */
+const longestExecLinkUs = 2_000_000;
+const execPath = /\/namespaces\/([^/]+)\/pods\/([^/]+)\/exec$/;
 const components = /^(containerd|etcd|haproxy|kubelet|kube-(apiserver|controller-manager|proxy|scheduler))$/;
 /** Kinds that a pod may be waiting for. */
 const podInputs = /^(ConfigMap|PersistentVolumeClaim|Secret)$/;
@@ -44,6 +47,8 @@ export function createConsequenceReader(
   /** The API server that last sent each process a watch event. */
   const servers = new Map<string, string>();
   const userRequests = new Map<unknown, QueueRow>();
+  /** When the user last ran a command in each pod. */
+  const execs = new Map<string, number>();
   const isOnMachines = hosts.length > 0;
   const isTouchedNode = (name: string) => touched.has(keyOf({ kind: 'Node', namespace: '', name }));
   const isOfUser = ({ event, from }: QueueRow, state: KernelState) =>
@@ -108,7 +113,8 @@ export function createConsequenceReader(
     if (service) return fact('rules', service, '', server ? hop(server, actor, 'isChanged', service) : undefined);
     const { pod: podName, how } = isNote(note, 'containerEnded') ? note : {};
     const pod = subjectNamed('Pod', podName ?? '');
-    if (how !== undefined && (touched.has(keyOf(pod)) || caused.has(row.seq))) {
+    const isAfterExec = row.at - (execs.get(keyOf(pod)) ?? Number.NEGATIVE_INFINITY) <= longestExecLinkUs;
+    if (how !== undefined && (touched.has(keyOf(pod)) || isAfterExec || caused.has(row.seq))) {
       const object = objectNamed(state, `pod/${podName}`);
       // The end of a deleted pod's container is no news, and that of a component has its own fact.
       if (isDeleted(object) || text(controllerOf(object), 'kind') === 'Node') return [];
@@ -167,6 +173,8 @@ export function createConsequenceReader(
       servers.set(row.to, partOf(row.from, state));
     if (isEvent(row.event, 'REQUEST') && isWriteRequest(row) && isOfUser(row, state))
       userRequests.set(row.event.call, row);
+    const [, namespace, name] = (row.event.type === 'REQUEST' && execPath.exec(text(row.event, 'body', 'path'))) || [];
+    if (namespace && name && isOfUser(row, state)) execs.set(keyOf({ kind: 'Pod', namespace, name }), row.at);
     const write = readWrite(row, state);
     return [
       ...(write ? factsOfWrite(write, state) : []),

@@ -35,7 +35,7 @@ const english = {
     },
     present: {
       name: 'Present',
-      note: 'Talks and demos',
+      note: 'Talks, demos',
       about:
         'Large print for a projector, with votes. Space goes on, and types the commands for you. For speaker notes, run `npx k8s-descompuesto notes` in a second terminal. To present a Markdown file of your own: `npx k8s-descompuesto learn talk.md --present`.',
     },
@@ -165,7 +165,7 @@ const spanish: HomeWords = {
     },
     present: {
       name: 'Presentar',
-      note: 'Charlas y demos',
+      note: 'Charlas, demos',
       about:
         'Letra grande para el proyector, con votaciones. Espacio avanza y escribe los comandos por ti. Para ver tus notas: `npx k8s-descompuesto notes` en otra terminal. Para presentar tu propio archivo Markdown: `npx k8s-descompuesto learn charla.md --present`.',
     },
