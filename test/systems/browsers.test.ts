@@ -22,14 +22,15 @@ it.each([
   await learner.clicks('nobody asked for pods');
   await learner.sees(/✓\s+nobody asked/);
   await goesToStep(3);
-  await learner.clicks('three pods start');
-  await goesToStep(4);
   await learner.enters('kubectl scale deployment web --replicas=3');
   await learner.sees('✓ Solved');
   await learner.enters('kubectl get deployment web');
   await learner.sees(/web +3\/3 +3 +3/);
+  await goesToStep(4);
+  await learner.clicks('programs in the cluster');
   await goesToStep(5);
-  await goesToStep(6);
+  await learner.enters('next');
+  await learner.sees('step 6 of 6');
   await learner.sees('A nightly script scaled the Deployment');
   await learner.enters('nano web.yaml');
   // This key is shown only once CodeMirror runs.

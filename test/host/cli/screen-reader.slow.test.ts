@@ -88,26 +88,26 @@ test('Enter and digits lead through a lesson, and everything on its screens is s
   const { enters, hears, said } = await listen();
   expect(said()).toContain('1. Start. Fix your first broken cluster, 4 min.');
   const first = await enters('');
-  expect(first).toMatch(/Nobody home, step 1 of 6\. Deployments and pods\.\nThis cluster is broken on purpose/);
-  expect(first).toMatch(/Deployment web: .*\nRecent changes: 03:10 .*\nEnter: kubectl get deployment web\n$/);
+  expect(first).toMatch(/Nobody home, step 1 of 6\. Deployments and pods\.\nThis website is broken on purpose/);
+  expect(first).toMatch(/Deployment web: [\s\S]*\nEnter: kubectl get deployment web\n$/);
   expect(await enters('')).toMatch(/web +0\/0.*\nEnter: next step\n$/);
   const question = await enters('');
-  expect(question).toMatch(/What do you suspect\?\n1\. .*\n2\. .*\n3\. .*\nType 1–3 and Enter\.\n$/);
+  expect(question).toMatch(/Why none\?\n1\. .*\n2\. .*\n3\. .*\nType 1–3 and Enter\.\n$/);
   expect(await enters('')).toBe('Type 1–3 and Enter.\n');
   const right = /(\d)\. nobody asked/.exec(question)?.[1] ?? '';
-  expect(await enters(right)).toMatch(/^Right: nobody asked for pods\nIn the output: .*0\/0/);
-  const wrong = /(\d)\. nothing happens/.exec(await enters(''))?.[1] ?? '';
-  expect(await enters(wrong)).toBe(`You chose ${wrong}.\nEnter: next step\n`);
+  expect(await enters(right)).toMatch(/^Right: nobody asked for pods\nNAME +READY\nweb +0\/0/);
   expect(await enters('')).toContain('Goal, not yet: Three pods of web are Ready.\n');
   expect(await enters('hint')).toMatch(/^Hint: /);
   await enters('');
   await hears(/After your change: \$ kubectl get deployment web\n.*\nweb +3\/3/);
-  await hears('You expected: nothing happens\nWhat happened: three pods start');
-  expect(await enters('', '')).toMatch(
+  const wrong = /(\d)\. the first visit/.exec(await enters(''))?.[1] ?? '';
+  expect(await enters(wrong)).toContain('You expected: the first visit\nWhat happened: programs in the cluster');
+  expect(await enters('', '')).toContain('You ask the API server to scale Deployment web.');
+  expect(await enters('')).toMatch(
     /Lesson complete\.\nRemember: You declare .*\nType more .*\nEnter: next lesson: /,
   );
   expect(await enters('more')).toMatch(/^How it works/);
-  for (const once of ['Solved.', 'Goal, met', 'What do you suspect?', 'Recent changes', 'How it works', 'Hint:'])
+  for (const once of ['Solved.', 'Goal, met', 'Why none?', 'How it works', 'Hint:'])
     expect([once, countOf(said(), once)]).toEqual([once, 1]);
   expectClean(said());
 });

@@ -77,3 +77,21 @@ test('saved evidence keeps its first line, and forgets only the outcomes and com
   witness.hear('second a\npod "web" deleted from shop namespace\n');
   expect(witness.keep()).toEqual({ ...kept, outcomes: { c: 'c' }, commands: ['pwd'], deletedPods: ['shop/web'] });
 });
+
+const pods = 'NAME   READY   STATUS             RESTARTS\nweb    1/1     Running            0\ndb     0/1     CrashLoopBackOff   3 (5s ago)\n';
+
+test.each([
+  [pods, 'CrashLoopBackOff', 'NAME   STATUS\ndb     CrashLoopBackOff'],
+  [pods, '1/1  Running', 'NAME   READY   STATUS\nweb    1/1     Running'],
+  [pods, '(5s', 'NAME   RESTARTS\ndb     3 (5s ago)'],
+  [pods, 'web', 'NAME   READY   STATUS    RESTARTS\nweb    1/1     Running   0'],
+  [pods, 'STATUS', 'NAME READY STATUS RESTARTS'],
+  [`${pods}error: the server is not there\n`, 'not there', 'error: the server is not there'],
+  [`${pods}\nweb    0/0     0                  0\n`, '0/0', 'web 0/0 0 0'],
+  [`NAME   NOTE\nweb    ${'long '.repeat(15)}end\n`, 'end', `web ${'long '.repeat(15)}end`],
+])('a row keeps the header of its name and its evidence, and another line has none: %#', (output, text, quoted) => {
+  const ask = { options: [], answer: '', evidence: [text], shownBy: [], also: [] };
+  const recorder = createEvidenceRecorder({ steps: [{ id: 'ask', show: [], goals: [], creates: [], ask }] });
+  recorder.hear(output);
+  expect(recorder.seen([text])).toBe(quoted);
+});

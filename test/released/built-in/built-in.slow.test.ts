@@ -55,7 +55,7 @@ test('an interrupted talk continues at its step, although the steps before have 
     talk: { lessons, resumed: readTalk(nodeFiles, folder, lessons, 0) },
   }));
   await expect.poll(() => activityOf(app.tutor), { timeout: 120_000 }).toBe('resting');
-  expect(app.tutor.state.lesson?.stepIndex).toBe(3);
+  expect(app.tutor.state.lesson?.stepIndex).toBe(2);
   expect(app.tutor.shell?.terminal.scrollback.lines.join('\n')).toContain('No resources found');
   app.press(' ');
   await app.sees('$ kubectl scale deployment web --replicas=3');

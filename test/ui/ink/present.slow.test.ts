@@ -138,7 +138,7 @@ describe('a talk', () => {
   test('the back key turns back page by page, also into the step before', VARIATION, async () => {
     const talk = await give('en');
     talk.resize(40, 10);
-    await talk.goTo('You changed one number');
+    await talk.goTo('kubectl only handed in');
     const pages = (await talk.goTo('Cause.')).slice(0, -1).map((screen) => screen.split('\n').slice(0, -1));
     expect(pages.length).toBeGreaterThan(1);
     for (const page of pages.toReversed()) {
@@ -153,7 +153,7 @@ describe('a talk', () => {
     const tally = () => ({ followers: 7, solved: 0, guesses });
     const talk = await give('en', {}, { address: 'http://127.0.0.1:1/', isPublic: false, moveTo: () => {}, tally });
     await talk.sees('7 in the room');
-    await talk.goTo('What do you suspect?');
+    await talk.goTo('Why none?');
     await talk.sees(/machines are down *\n.*█ +5/);
     expect(talk.tutor.state.lesson?.question?.options.map(({ id }) => id)).not.toEqual(options);
     const right = String(1 + (talk.tutor.state.lesson?.question?.options.findIndex(({ id }) => id === 'wanted') ?? 0));
@@ -162,13 +162,13 @@ describe('a talk', () => {
     expect(talk.screen()).toMatch(/nobody asked for pods *\n.*░ +3/);
     talk.press(' ');
     await talk.sees(
-      /What do you suspect\?[\s\S]*Deployment web.*0\/0[\s\S]*✓ nobody asked for pods[\s\S]*3 of 8 were right/,
+      /Why none\?[\s\S]*Deployment web.*0\/0[\s\S]*✓ nobody asked for pods[\s\S]*3 of 8 were right/,
     );
   });
 
   test('after improvising, the forward key brings back the cluster and the page', async () => {
     const talk = await give('en');
-    await talk.goTo('What do you suspect?');
+    await talk.goTo('Why none?');
     const withoutFooter = () => talk.screen().split('\n').slice(0, -1);
     const before = withoutFooter();
     talk.press('i');
@@ -183,7 +183,7 @@ describe('a talk', () => {
     await talk.goTo(() => talk.layout() === 'command');
     await talk.sees('UP-TO-DATE');
     expect(talk.screen()).toMatch(
-      /broken on purpose[\s\S]*Deployment web.*0\/0[\s\S]*A website should run[\s\S]*\$ kubectl get deployment web/,
+      /broken on purpose[\s\S]*Deployment web.*0\/0[\s\S]*Ask Kubernetes[\s\S]*\$ kubectl get deployment web/,
     );
     talk.press('i');
     await talk.run('kubectl get pods -n kube-system');
@@ -215,7 +215,7 @@ describe('a talk', () => {
   test('the list of parts marks one, and the last row says when the requests have stopped', VARIATION, async () => {
     const talk = await give('en');
     talk.press('p', 'down');
-    expect(talk.screen()).toMatch(/● {2}1 {2}This cluster is broken.*\n ▸ {4}2 {2}Ask for three/);
+    expect(talk.screen()).toMatch(/● {2}1 {2}This website is broken.*\n ▸ {4}2 {2}The Deployment sets/);
     const stream = await give('en', { lessonId: 'descomponiendo', talk: { lessons: ['descomponiendo'] } });
     await stream.sees(/─ +■ paused *$/);
   });
@@ -269,6 +269,6 @@ describe('a talk', () => {
 
   test('with --auto, it types and goes on by itself', VARIATION, async () => {
     const talk = await give('en', { isAuto: true });
-    await talk.sees('What do you suspect?');
+    await talk.sees('Why none?');
   });
 });

@@ -87,9 +87,9 @@ test("--out with --link replaces its own sitemap, and keeps a host's", VARIATION
 test('--export md has the text, the output, the scene, the solution and the debrief', async () => {
   const { stdout, status } = await run('learn first-look --export md');
   expect(status).toBe(0);
-  expect(stdout).toMatch(/^# Nobody home\n[\s\S]*▲ no pods[\s\S]*web +0\/0[\s\S]*- ✓ nobody asked for pods/);
+  expect(stdout).toMatch(/^# Nobody home\n[\s\S]*visitor ✗+[\s\S]*web +0\/0[\s\S]*- ✓ nobody asked for pods/);
   expect(stdout).toMatch(
-    /~\$ kubectl scale deployment web --replicas=3\ndeployment.apps\/web scaled[\s\S]*✓ replicas 0 → 3[\s\S]*How it works/,
+    /~\$ kubectl scale deployment web --replicas=3\ndeployment.apps\/web scaled[\s\S]*✓ web: replicas 0 → 3[\s\S]*How it works/,
   );
 });
 

@@ -30,7 +30,7 @@ const run = (args: string[], home = folder()) =>
 
 /** Skips to the task of `first-look` with the key that the releases have; a question takes two presses. */
 async function toTask(learner: Visitor): Promise<void> {
-  for (let step = Number(/step (\d)/.exec(await learner.screen())?.[1]); step < 4; step++) {
+  for (let step = Number(/step (\d)/.exec(await learner.screen())?.[1]); step < 3; step++) {
     if (step > 1) await learner.press('F6');
     await learner.press('F6');
     await learner.sees(`step ${step + 1} of 6`);
@@ -91,9 +91,7 @@ inBrowser('a lesson is solved with taps alone, and cause and effect share the sc
   await learner.taps('nadie pidió');
   await learner.sees(/✓\s+nadie pidió/);
   await learner.taps('Paso siguiente');
-  await learner.taps('tres pods');
-  await learner.taps('Paso siguiente');
-  await learner.sees('paso 4 de 6');
+  await learner.sees('paso 3 de 6');
   await learner.taps('Pista');
   await learner.sees('Pista:');
   await learner.taps('Ejecutar: kubectl scale');
@@ -104,7 +102,7 @@ inBrowser('a lesson is solved with taps alone, and cause and effect share the sc
     expect([part, y >= 0 && height > 20 && y + height <= 844]).toEqual([part, true]);
   }
   await learner.chooses('Mapa');
-  await learner.sees(/node-1[\s\S]*node-3[\s\S]*control plane/);
+  await learner.sees('ReplicaSet');
 });
 
 inBrowser(

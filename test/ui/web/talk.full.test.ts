@@ -31,31 +31,31 @@ inBrowser(
     await speaker.sees('2 in the room', slowMs);
     await Promise.all([first.sees(/Nobody home\s+step 1 of 6/), second.sees('With the speaker: step 1 of 6')]);
 
-    await toStep('What do you suspect?');
+    await toStep('Why none?');
     // The speaker's output of the first step stays in their shell.
     expect(await first.sees(/Nobody home\s+step 2 of 6/)).toContain('0/0');
     await first.page.getByRole('button', { name: 'nobody asked' }).click();
-    await second.taps('the machines are down');
+    await second.taps('machines are down');
     await speaker.sees(/(█[^\n]* 1\b[\s\S]*){2}/, slowMs);
 
     await toStep('1 of 2 was right');
     await first.sees('Your vote was right');
-    await second.sees(/What do you suspect[\s\S]*✓\s+nobody asked for pods\s+1[\s\S]*Your vote was wrong/);
+    await second.sees(/Why none[\s\S]*✓\s+nobody asked for pods\s+1[\s\S]*Your vote was wrong/);
 
     await second.taps('My cluster');
     await second.sees('Your vote was wrong. The answer: nobody asked for pods');
     await second.taps('Back');
     await second.sees('Speaker: step 2 of 6');
     await toStep('Ask for three');
-    await first.sees(/Nobody home\s+step 4 of 6/);
+    await first.sees(/Nobody home\s+step 3 of 6/);
     await first.enters('kubectl scale deployment web --replicas=3');
     await notes.sees('1 of 2 in the room have solved this step', slowMs);
-    expect(await second.sees('Speaker: step 4 of 6')).toMatch(/Nobody home\s+step 1 of 6/);
+    expect(await second.sees('Speaker: step 3 of 6')).toMatch(/Nobody home\s+step 1 of 6/);
 
     await toStep('You changed one number');
-    await second.sees('Speaker: step 5 of 6');
+    await second.sees('Speaker: step 4 of 6');
     await second.page.getByRole('button', { name: 'Catch up' }).tap();
-    await second.sees(/Nobody home\s+step 5 of 6/);
+    await second.sees(/Nobody home\s+step 4 of 6/);
     await second.enters('kubectl get deployment web');
     await second.sees('3/3');
 

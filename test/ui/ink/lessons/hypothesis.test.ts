@@ -31,7 +31,7 @@ const atTheQuestion = () => {
 };
 const reads = (run: LessonPlay) =>
   notesOn({ ...fakeLesson, ...viewOf(run, run.state.stepIndex, 'en') }, 'en')
-    .map(({ markdown }) => markdown)
+    .flatMap(({ markdown, output = [] }) => [markdown, ...output])
     .join('\n');
 const type = (run: LessonPlay, line: string) => run.prepared.shell.run(line, () => {}, new AbortController().signal);
 
@@ -41,7 +41,7 @@ describe('a hypothesis', () => {
     run.answer('wanted');
     expect(reads(run)).toContain('no output shows it yet');
     await type(run, 'kubectl get deployment web');
-    expect(reads(run)).toMatch(/✓ Right: .*\nIn the output: `web 0\/0 0 0/);
+    expect(reads(run)).toMatch(/✓ Right: .*\nNAME +READY\nweb +0\/0$/);
     expect(viewOf(run, 1, 'en').question?.isOpen).toBe(false);
   });
 
@@ -49,7 +49,7 @@ describe('a hypothesis', () => {
     const run = atTheQuestion();
     await type(run, 'kubectl get deployment web');
     run.answer('nodes');
-    expect(reads(run)).toMatch(/Does your answer fit this\?.* `web 0\/0/);
+    expect(reads(run)).toMatch(/Does your answer fit this\?.*\nNAME +READY\nweb +0\/0$/);
     expect(reads(run)).not.toContain('✓');
     run.answer('wanted');
     expect(reads(run)).toContain('✓');

@@ -51,6 +51,6 @@ test('the first screen selects the most recent lesson, not the first', async () 
   const newTerms = async (lessons: Progress['lessons']) => {
     return (await open({ version: 1, lessons }).start('first-look'))?.view('en').newTerms;
   };
-  expect(await newTerms({})).toContain('Deployment');
+  expect(await newTerms({})).toContain('kubectl');
   expect(await newTerms({ 'first-look': { ...started, done: true } })).toEqual([]);
 }, 60_000);

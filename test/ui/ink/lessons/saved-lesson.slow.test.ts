@@ -85,7 +85,6 @@ test('a lesson is restored with its cluster, goals, answers, hints and shell his
   expect(back.view('en')).toEqual({ ...before, canHint: true, hintInSeconds: 0 });
   expect(await type(back, 'kubectl get namespace mine')).toContain('Active');
   back.back();
-  back.back();
   expect(back.view('en').question).toMatchObject({ chosen: 'wanted', seen: expect.stringContaining('0/0') });
   expect(back.cluster.undo()?.line).toBe('kubectl scale deployment web --replicas=3');
 });

@@ -5,6 +5,7 @@ import { drawByNode } from '../../../../src/ui/ink/scene/by-node/draw-by-node.ts
 import { asciiLine, createTheme } from '../../../../src/ui/ink/theme.ts';
 import type { PictureControl } from '../../../../src/ui/pictures/controls/control.ts';
 import { broken, type Component, warning } from '../../../../src/ui/pictures/facts/thing.ts';
+import { wayOfCall } from '../../../../src/ui/pictures/scene/attention/pod-call.ts';
 import type { ByNodeScene, Note } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
 import { cells } from '../../../../src/ui/words/line.ts';
 import { detail, link, owner, pods, thing } from '../../pictures/scene/samples.ts';
@@ -39,6 +40,16 @@ test('a first lesson has a card for each pod, and the control plane as one box',
     you ── kubectl ────────▸ ( control plane, on cp-1 )"
   `);
   expect(drawn(scene, 5)).toMatch(/● web-…j424v .*\n│ {3}\[nginx\] nginx:1.27/);
+});
+
+test('the way of `logs` leads from kubectl to the node of its pod, if the step shows that command', () => {
+  const scene = machines({ isClosed: true, askedDetails: ['container'] });
+  const call = { verb: 'logs', pod: scene.nodes[0]?.pods.listed[0]?.key ?? '' };
+  expect(wayOfCall(call, scene, '$ sh crash.sh')).toBeUndefined();
+  const attention = { ...scene.attention, ...wayOfCall(call, scene, '$ kubectl logs web') };
+  expect(drawn({ ...scene, attention }, 8)).toMatch(
+    /╰─+▴─+╯.*\n +┗━+╋─+╯\nyou ── kubectl ━+▸ .*\nlogs: kubectl → control plane → node-1 → j424v$/,
+  );
 });
 
 test('six rows show where pods pile up, and then why', () => {

@@ -23,12 +23,13 @@ test('Enter alone leads from the first step to the next lesson, and never past a
   expect(app.screen()).toMatch(/laptop:~\$ kubectl get deployment web/);
   await app.run('');
   await app.run('');
-  for (const step of [2, 3]) {
+  const answer = async (step: number) => {
     await app.run('');
     expect(app.screen()).toContain(`${step}/6 · `);
     await app.run('1');
     await app.run('');
-  }
+  };
+  await answer(2);
   await app.run('');
   app.press('ctrl+u');
   await app.run('kubectl get pods');
@@ -36,6 +37,8 @@ test('Enter alone leads from the first step to the next lesson, and never past a
   await app.run('kubectl scale deployment web --replicas=3');
   await app.sees('✓ Solved');
   await app.sees(/After your change: \$ kubectl get deployment web\n.*NAME.*\n.*web +3\/3/);
+  await app.run('');
+  await answer(4);
   while (!app.pinned().includes('Lesson complete')) await app.run('');
   expect(app.pinned()).toMatch(/You declare how many pods[\s\S]*Enter ▸ next lesson: Your first pod/);
   await app.run('');
@@ -78,7 +81,7 @@ test(
     await app.run('kubectl scale deployment web --replicas=3; sleep 10');
     await app.sees('you have already fixed it');
     await app.run('');
-    expect(app.screen()).toContain('5/6 · ');
+    expect(app.screen()).toContain('4/6 · ');
   },
 );
 

@@ -58,6 +58,7 @@ function open() {
   const short = (keys: readonly string[]) =>
     keys.map((key) => key.replace('/default/', '/').replace(/menu-.*/, 'menu-*')).join(' ');
   return {
+    footprints,
     history,
     sceneIn,
     shell,
@@ -172,4 +173,15 @@ test('the next step ends the light', async () => {
   const step = stepFromNow();
   await type('kubectl get service menu');
   expect([lit(world, step), lit(world, stepFromNow())]).toEqual(['service/menu', '']);
+});
+
+test.each([
+  ['kubectl logs web', { verb: 'logs', pod: 'pod/default/web' }],
+  ['kubectl exec web -- true', { verb: 'exec', pod: 'pod/default/web' }],
+  ['kubectl describe pod web', undefined],
+  ['kubectl get --raw /api/v1/namespaces/default/pods/web/log --as=nobody', undefined],
+])('`%s` reaches a node as %j', async (line, call) => {
+  const { footprints, type, world } = open();
+  await type(line);
+  expect(footprints.lastIn(world)?.call).toEqual(call);
 });

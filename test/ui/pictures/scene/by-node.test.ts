@@ -181,3 +181,20 @@ test("a demo's client has a strip at the end of its step, and a workload's pod a
   expect(nodes.flatMap(({ pods }) => pods.listed.map(({ group }) => group)).sort()).toEqual(['load', 'web', 'web']);
   expect(links.filter(({ to }) => to === 'service/default/web').map(({ from }) => from)).toEqual([visitors[0]?.key]);
 });
+
+test('a pod that the learner has yet to make has a dashed place, until it lands on a node', async () => {
+  const { run, subject } = await openCluster();
+  const lesson = lessonOf(['nodes', 'pod/web'], [], { mode: 'learn' });
+  expect(byNodeOf(await subject(lesson)).objects).toMatchObject([{ key: 'pod/default/web', isMissing: true }]);
+  await run('kubectl run web --image=nginx:1.27');
+  const { nodes, objects } = byNodeOf(await subject(lesson));
+  expect([objects, nodes[0]?.pods.total]).toEqual([[], 1]);
+});
+
+test("the page that the learner writes into a web server is among its pod's files", async () => {
+  const { run, subject } = await openCluster();
+  await run('kubectl run web --image=nginx:1.27');
+  await run("kubectl exec web -- sh -c 'echo Café Luna | tee /usr/share/nginx/html/index.html /usr/share/note'");
+  const [pod] = byNodeOf(await subject(lessonOf(['nodes', 'pod/web', 'volumes']))).nodes[0]?.pods.listed ?? [];
+  expect(pod?.details.filter(({ kind }) => kind === 'file')).toMatchObject([{ value: 'Café Luna' }]);
+});

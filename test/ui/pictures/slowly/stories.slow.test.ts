@@ -46,6 +46,14 @@ beforeEach(async () => {
 const withWeb = () =>
   type('kubectl uncordon node-1 node-2 node-3; kubectl apply -f web.yaml; kubectl expose deploy web');
 
+test('a container that a command has ended is restarted, and a command that ends nothing has no story', async () => {
+  await type('kubectl uncordon node-1; kubectl run site --image=nginx:1.27');
+  await type('kubectl exec site -- ls');
+  expect(kinds()).toMatch(/^asked/);
+  await type('kubectl exec site -- nginx -s stop');
+  expect(kinds()).toMatch(/^ended .*started/);
+});
+
 test(
   'a new replica goes from the user to kube-proxy, also when the trace has long forgotten it',
   VARIATION,
