@@ -103,9 +103,7 @@ test('Enter and digits lead through a lesson, and everything on its screens is s
   const wrong = /(\d)\. the first visit/.exec(await enters(''))?.[1] ?? '';
   expect(await enters(wrong)).toContain('You expected: the first visit\nWhat happened: programs in the cluster');
   expect(await enters('', '')).toContain('You ask the API server to scale Deployment web.');
-  expect(await enters('')).toMatch(
-    /Lesson complete\.\nRemember: You declare .*\nType more .*\nEnter: next lesson: /,
-  );
+  expect(await enters('')).toMatch(/Lesson complete\.\nRemember: You declare .*\nType more .*\nEnter: next lesson: /);
   expect(await enters('more')).toMatch(/^How it works/);
   for (const once of ['Solved.', 'Goal, met', 'Why none?', 'How it works', 'Hint:'])
     expect([once, countOf(said(), once)]).toEqual([once, 1]);

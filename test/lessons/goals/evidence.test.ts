@@ -78,7 +78,8 @@ test('saved evidence keeps its first line, and forgets only the outcomes and com
   expect(witness.keep()).toEqual({ ...kept, outcomes: { c: 'c' }, commands: ['pwd'], deletedPods: ['shop/web'] });
 });
 
-const pods = 'NAME   READY   STATUS             RESTARTS\nweb    1/1     Running            0\ndb     0/1     CrashLoopBackOff   3 (5s ago)\n';
+const pods =
+  'NAME   READY   STATUS             RESTARTS\nweb    1/1     Running            0\ndb     0/1     CrashLoopBackOff   3 (5s ago)\n';
 
 test.each([
   [pods, 'CrashLoopBackOff', 'NAME   STATUS\ndb     CrashLoopBackOff'],
@@ -90,8 +91,7 @@ test.each([
   [`${pods}\nweb    0/0     0                  0\n`, '0/0', 'web 0/0 0 0'],
   [`NAME   NOTE\nweb    ${'long '.repeat(15)}end\n`, 'end', `web ${'long '.repeat(15)}end`],
 ])('a row keeps the header of its name and its evidence, and another line has none: %#', (output, text, quoted) => {
-  const ask = { options: [], answer: '', evidence: [text], shownBy: [], also: [] };
-  const recorder = createEvidenceRecorder({ steps: [{ id: 'ask', show: [], goals: [], creates: [], ask }] });
+  const recorder = createEvidenceRecorder(lessonAsking(text));
   recorder.hear(output);
   expect(recorder.seen([text])).toBe(quoted);
 });

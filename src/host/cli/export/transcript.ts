@@ -59,7 +59,8 @@ export async function transcribe(lesson: WrittenLesson, language: Language, cont
     for (const answer of answers[index] ?? []) {
       const seen = run.seen(answer.ask);
       say(`  ${answer.text.replaceAll('`', '')}`);
-      if (seen !== undefined) say(`    ${text.learning.inOutput}${seen.includes('\n') ? `\n${seen.replace(/^/gm, '      ')}` : ` ${seen}`}`);
+      if (seen !== undefined)
+        say(`    ${text.learning.inOutput}${seen.includes('\n') ? `\n${seen.replace(/^/gm, '      ')}` : ` ${seen}`}`);
     }
     if (step.ask) run.answer(step.ask.answer);
     if (step.goals.length > 0) await waitUntilMet(run, solutionTimeoutSeconds);

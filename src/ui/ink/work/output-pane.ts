@@ -100,7 +100,9 @@ export function outputPaneRows(model: TerminalModel, height: number, edge: BandE
   const move = hasWholeScene && room - menu.length > 2 ? moveBelowRule(model, free - from) : undefined;
   const indent = ' '.repeat(Math.min(from + labelMargin - 1, width - cells(move?.text ?? '')));
   const rows = move ? [joined(indent, move), ...output.rows.slice(1 + menu.length - room)] : output.rows;
-  return [ruleRow(labels, width, theme), ...toHeight(rows, room - menu.length), ...menu].slice(0, height);
+  // A question stands directly below the output that it asks about.
+  const gap = toHeight([], model.lesson?.question && !move ? Math.max(0, room - menu.length - rows.length) : 0);
+  return [ruleRow(labels, width, theme), ...toHeight([...gap, ...rows], room - menu.length), ...menu].slice(0, height);
 }
 
 /** A typed letter does not change the output, so it is not drawn again. */

@@ -13,7 +13,12 @@ export function wayOfCall(
   for (const node of scene.nodes) {
     const pod = node.pods.listed.find(({ key, lifecycle }) => key === call.pod && lifecycle !== 'gone');
     if (!pod) continue;
-    const way = [scene.plane.you.name, scene.isClosed ? 'control plane' : scene.plane.apiServer.name, node.name, pod.name];
+    const way = [
+      scene.plane.you.name,
+      scene.isClosed ? 'control plane' : scene.plane.apiServer.name,
+      node.name,
+      pod.name,
+    ];
     return { calledNode: node.key, caption: `${call.verb}: ${way.join(' → ')}` };
   }
   return undefined;

@@ -214,7 +214,12 @@ function drawBands(sketch: Sketch, pieces: Pieces, rows: Rows): void {
   const top = planeArea.y + rows.plane;
   for (const [down, row] of below.entries()) sheet.phrase(0, top + (isShelfFirst ? rows.objects : 0) + down, row);
   const shelf = shelves.find((each) => each.height <= rows.objects);
-  shelf?.draw(sheet, { x: 0, y: isShelfFirst ? top : sheet.height - rows.objects, width: sheet.width, height: rows.objects });
+  shelf?.draw(sheet, {
+    x: 0,
+    y: isShelfFirst ? top : sheet.height - rows.objects,
+    width: sheet.width,
+    height: rows.objects,
+  });
 }
 
 /** The lines from the nodes and from kubectl to the API server, with the faults of the network on them. */

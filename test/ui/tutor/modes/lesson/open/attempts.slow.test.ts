@@ -76,24 +76,28 @@ describe('a lesson', () => {
   const lesson = lessons.find(({ id }) => id === 'first-look')!;
   const [offered = [], typed = []] = lesson.solutions;
 
-  async function playLesson(answers: readonly string[], fix: readonly string[], asksForHint = false) {
+  async function playLesson(
+    [hypothesis = '', prediction = '']: readonly string[],
+    fix: readonly string[],
+    asksForHint = false,
+  ) {
     const played = await play(lesson, { begin: async () => createRun(lesson, await prepare(lesson)) });
-    for (const answer of answers) {
-      played.run.next();
-      played.run.answer(answer);
-    }
+    played.run.next();
+    played.run.answer(hypothesis);
     played.run.next();
     if (asksForHint) played.run.hint();
     await played.solve(fix);
+    played.run.next();
+    played.run.answer(prediction);
     played.run.next();
     played.run.next();
     return played;
   }
 
   test('with a skipped question, a wrong answer and the offered command is not unaided', async () => {
-    const { attempts, progress, run } = await playLesson(['', 'nothing'], offered);
+    const { attempts, progress, run } = await playLesson(['', 'visit'], offered);
     expect(attempts()).toMatchObject([
-      { kind: 'lesson', outcome: 'wrong', fix: 'offered', answers: { predict: { option: 'nothing', isRight: false } } },
+      { kind: 'lesson', outcome: 'wrong', fix: 'offered', answers: { who: { option: 'visit', isRight: false } } },
     ]);
     expect(progress().lessons[lesson.id]).toMatchObject({ done: true, unaided: [], streak: 0 });
     expect(run.view('en').text).toContain(
@@ -102,7 +106,7 @@ describe('a lesson', () => {
   });
 
   test('with right answers and a fix of their own is unaided', VARIATION, async () => {
-    const { attempts, progress, run } = await playLesson(['wanted', 'pods-start'], typed);
+    const { attempts, progress, run } = await playLesson(['wanted', 'cluster'], typed);
     expect(attempts()).toMatchObject([{ outcome: 'unaided', fix: 'typed' }]);
     expect(progress().lessons[lesson.id]?.unaided).toEqual([1]);
     expect(run.view('es').text).toContain(
