@@ -47,7 +47,7 @@ for (const [device, options] of devices)
       await taps('Present The talk');
       await check('The short talk');
       await taps('‹ Home');
-      await taps('Daily exercises');
+      await taps('Exercises, incidents');
       await check('Hardening drills');
       await taps('Skills What');
       await page.locator('.skill-areas').waitFor();

@@ -17,7 +17,7 @@ inBrowser(
     const address = await serveWeb();
     const learner = await visit(`${address}#incident=7&level=9`, phone);
     await learner.sees('In the link to an incident');
-    await learner.taps('Daily exercises');
+    await learner.taps('Exercises, incidents');
     await learner.taps('A new outage every time');
     const [, seed] = /Incident (\d+), level 1/.exec(await learner.sees(/A ticket from|An alert from/)) ?? [];
     await expect.poll(() => learner.page.url()).toContain(`#incident=${seed}&level=1`);

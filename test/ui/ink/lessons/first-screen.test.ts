@@ -71,7 +71,7 @@ test("a certificate's list begins with its exam, and Esc retraces each step", ()
   for (const text of ['Practice', 'CKAD exam']) app.click(text);
   app.press('enter');
   expect(app.tutor.model()).toMatchObject({ screen: 'examStart', state: { exam: { plan: { certificate: 'CKAD' } } } });
-  for (const selected of [/▸ +Practice exam/, /▸ CKAD exam/, /▸ Practice +Daily/]) {
+  for (const selected of [/▸ +Practice exam/, /▸ CKAD exam/, /▸ Practice +Exercises/]) {
     app.press('esc');
     expect(app.screen()).toMatch(selected);
   }
