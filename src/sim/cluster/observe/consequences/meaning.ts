@@ -19,7 +19,9 @@ const minorWarning = /^(Error: (ErrImagePull|ImagePullBackOff)|Node is not ready
 export function meaningsOf(write: Write): Meaning[] {
   const { subject, before, after } = write;
   if (bookkeeping.test(subject.kind)) return [];
-  if (subject.kind === 'Event') return before === undefined ? eventMeanings(after) : [];
+  // A restart only counts up the Event of the first start.
+  if (subject.kind === 'Event')
+    return eventMeanings(after).filter(({ kind }) => before === undefined || kind === 'started');
   if (subject.kind === 'EndpointSlice') return endpointMeanings(write);
   const means = (kind: FactKind, detail = '') => [{ kind, subject, detail }];
   const differs = (...path: readonly string[]) => at(before, ...path) !== at(after, ...path);
