@@ -1,5 +1,5 @@
 /** Finds the place of an interrupted talk in its lesson, which may have been edited since. */
-import { stepAfterEdit, stepIdsOf } from '../../../../../lessons/format/lesson/step-after-edit.ts';
+import { savedStep, stepAfterEdit, stepIdsOf } from '../../../../../lessons/format/lesson/step-after-edit.ts';
 import type { Presentation } from '../notes/board.ts';
 import { partOf, type Script } from '../script/beats.ts';
 import type { Progress } from './bookmarks.ts';
@@ -53,7 +53,9 @@ function beatByBoard(script: Script, beat: number, board: Presentation | undefin
     ...(goals.length > 0 ? [id] : []),
   ]);
   // If the lesson has other beats now, the talk continues at the beginning of its step.
-  const first = board?.beatCount === before.length ? -1 : script.beats.findIndex(({ step }) => step === board?.step);
+  const moved = board && savedStep(script.lesson, { step: board.step });
+  const isSame = board?.beatCount === before.length && moved === board.step;
+  const first = isSame ? -1 : script.beats.findIndex(({ step }) => step === moved);
   return first >= 0 ? first : beatIn(script, before, Math.min(beat, before.length - 1));
 }
 
