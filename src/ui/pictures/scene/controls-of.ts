@@ -3,7 +3,6 @@
 import { programOf } from '../../../lessons/run/moments/target.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import type { PictureControl } from '../controls/control.ts';
-import { buttonsOn, isListed } from '../controls/listed.ts';
 import { deletionOf, replicasOf } from '../controls/objects.ts';
 import { switchOf } from '../controls/switches.ts';
 import { isPod } from '../facts/pods/ages.ts';
@@ -12,6 +11,7 @@ import type { Subject } from '../subject/subject.ts';
 import { workloadsNamed } from '../subject/workloads.ts';
 import type { ClusterScene } from './cluster-scene.ts';
 import { drawnThingsOf } from './drawn-things.ts';
+import { buttonsOn, isListed } from './listed-controls.ts';
 import { mechanismOf } from './mechanism-of.ts';
 import { isOfCluster, type Scene } from './scene.ts';
 

@@ -4,10 +4,10 @@ import { commandForPod, type ListedControl } from '../../../lessons/format/lesso
 import { spelledOut } from '../../../lessons/run/moments/target.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';
+import type { PictureControl, Press } from '../controls/control.ts';
 import type { Thing } from '../facts/thing.ts';
 import type { Subject } from '../subject/subject.ts';
 import { matchesPattern, partsOfEntry, topOwnerOf } from '../subject/workloads.ts';
-import type { PictureControl, Press } from './control.ts';
 
 /** A workload's own controls include those of its pods. */
 export function isListed({ at }: PictureControl, listed: readonly ListedControl[], world: World): boolean {
