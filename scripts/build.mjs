@@ -1,5 +1,5 @@
 // Builds dist/: the program, the web page, and data that is computed now to make every start faster.
-// `--no-snapshots` leaves out the snapshots, which take most of the time. A missing one only makes the first start of its cluster slower.
+// `--no-snapshots` leaves out the snapshots and the chapters' pictures, which take most of the time. A missing snapshot only makes the first start of its cluster slower.
 
 import { createHash } from 'node:crypto';
 import { copyFileSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
@@ -17,12 +17,14 @@ const PHASES = {
   descriptions: 'the descriptions of API fields',
   clusters: 'the first cluster',
   snapshots: 'the snapshots of clusters, which take a minute or two',
+  pictures: 'the pictures of the chapters',
 };
 
 const began = new Date();
 const outdir = join(root, 'dist');
 const isForCoverage = process.argv.includes('--coverage');
-const parts = Object.keys(PHASES).filter((part) => part !== 'snapshots' || !process.argv.includes('--no-snapshots'));
+const isQuick = process.argv.includes('--no-snapshots');
+const parts = Object.keys(PHASES).filter((part) => !isQuick || !['snapshots', 'pictures'].includes(part));
 
 say('the program');
 const ids = { build: buildId(), simulator: await simulatorId() };

@@ -1,15 +1,22 @@
-// The outlines of a font's letters as polygons, with which `web` writes titles into preview images.
+// The outlines of a font's letters as polygons, with which `web` writes the text of preview images.
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import opentype from 'opentype.js';
 
-export const FONT_FILE = createRequire(import.meta.url).resolve('@fontsource/inter/files/inter-latin-600-normal.woff');
+const fileOf = (weight) =>
+  createRequire(import.meta.url).resolve(`@fontsource/inter/files/inter-latin-${weight}-normal.woff`);
 
-/** @returns the `Font` of src/host/serve/page/preview-letters.ts */
+export const FONT_FILE = fileOf(600);
+
+/** @returns the `Fonts` of src/host/serve/page/preview/letters.ts */
 export function letterOutlines() {
-  const font = opentype.parse(new Uint8Array(readFileSync(FONT_FILE)).buffer);
+  return { bold: outlinesOf(FONT_FILE), plain: outlinesOf(fileOf(400)) };
+}
+
+function outlinesOf(file) {
+  const font = opentype.parse(new Uint8Array(readFileSync(file)).buffer);
   const latin1 = Array.from({ length: 224 }, (_, index) => String.fromCharCode(32 + index));
-  const letters = [...latin1, ...'‘’“”–—…'].filter((letter) => font.hasChar(letter));
+  const letters = [...latin1, ...'‘’“”–—…•−'].filter((letter) => font.hasChar(letter));
   return Object.fromEntries(
     letters.map((letter) => {
       const glyph = font.charToGlyph(letter);

@@ -1,4 +1,4 @@
-/** Data that the build computes once to make every start faster: parsed lessons, the first cluster, snapshots of clusters, the field descriptions. */
+/** Data that the build computes once to make every start faster: parsed lessons, the first cluster, snapshots of clusters, the chapters' pictures, the field descriptions. */
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,6 +6,7 @@ import { promisify } from 'node:util';
 import { brotliCompress, constants } from 'node:zlib';
 import { readStarters, STARTERS_ASSET } from '../src/host/cli/try/starter-files.ts';
 import { nodeFiles } from '../src/host/nodejs/files.ts';
+import { takeChapterPictures } from '../src/host/serve/page/preview/chapter-pictures.ts';
 import { EXAM_FOLDER } from '../src/lessons/exam/library.ts';
 import { OPENERS } from '../src/lessons/format/lesson/course.ts';
 import type { Lesson } from '../src/lessons/format/lesson/lesson.ts';
@@ -27,9 +28,11 @@ import { DEFAULT_SNAPSHOT, PACKAGED_CLUSTERS } from '../src/shell/boot/booted-wo
 import { kubeadmFiles } from '../src/sim/cluster/bootstrap/files.ts';
 import { NAMED_CLUSTERS } from '../src/sim/cluster/world.ts';
 import { formatSchemaError } from '../src/sim/lib/schema/yaml-position.ts';
+import { recordWebsite } from '../src/ui/tutor/modes/website/recording.ts';
 import { STILL_WEBSITE_ASSET } from '../src/ui/tutor/modes/website/still-website.ts';
 import { openWelcomeWebsite } from '../src/ui/tutor/modes/website/website.ts';
 import { WEBSITE_ASSET, websiteLesson } from '../src/ui/tutor/modes/website/website-world.ts';
+import { CHAPTERS_ASSET } from '../src/ui/web/screens/pages/chapter-pictures.ts';
 import { kubernetesDescriptions } from './descriptions.ts';
 
 /** File contents by name. */
@@ -44,6 +47,7 @@ const PARTS = {
   descriptions: (root: string) => ({ descriptions: kubernetesDescriptions(root) }),
   clusters: clusterData,
   snapshots: lessonSnapshots,
+  pictures: chapterData,
 } satisfies Record<string, (root: string) => Data | Promise<Data>>;
 
 type Part = keyof typeof PARTS;
@@ -81,13 +85,14 @@ function lessonData(root: string): Data {
 
 async function clusterData(): Promise<Data> {
   const website = await openWelcomeWebsite();
+  const stages = { en: website.cluster.stage('en'), es: website.cluster.stage('es') };
   return {
     [DEFAULT_SNAPSHOT.file]: await makeSnapshot(DEFAULT_SNAPSHOT.recipe),
-    [WEBSITE_ASSET]: JSON.stringify({ en: website.view('en'), es: website.view('es') }),
+    [WEBSITE_ASSET]: JSON.stringify(recordWebsite(website)),
     // The files of kubeadm, because signing their certificates takes a while.
     'small-cluster.json': JSON.stringify(Object.fromEntries(kubeadmFiles(NAMED_CLUSTERS.small))),
     // Shown while the simulator is loading.
-    [STILL_WEBSITE_ASSET]: JSON.stringify({ en: website.cluster.stage('en'), es: website.cluster.stage('es') }),
+    [STILL_WEBSITE_ASSET]: JSON.stringify(stages),
   };
 }
 
@@ -108,6 +113,10 @@ async function lessonSnapshots(root: string): Promise<Data> {
     snapshots.push(compress(text).then((bytes) => [snapshotName(recipe), bytes]));
   }
   return Object.fromEntries(await Promise.all(snapshots));
+}
+
+async function chapterData(root: string): Promise<Data> {
+  return { [CHAPTERS_ASSET]: JSON.stringify(await takeChapterPictures(libraryAt(root).lessons, nodeFiles)) };
 }
 
 /** The highest quality, 11, saves 2 % more and takes three times as long. */

@@ -15,7 +15,7 @@ async function record(browser, address, path) {
   const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });
   await page.goto(address);
   // Requests travel once the cluster runs.
-  await page.locator('.flight').first().waitFor({ state: 'attached' });
+  await page.locator('.flight:not(.recorded)').first().waitFor({ state: 'attached' });
   for (const name of ['scheduler', 'node-2']) {
     await page.getByRole('switch', { name }).first().click();
     await page.getByRole('switch', { name, checked: false }).first().waitFor();

@@ -9,11 +9,18 @@ import { snapshotName } from '../../platform/snapshot-name.ts';
 import { describeWith } from '../../sim/k8s/api/encoding/description-source.ts';
 import { nodeFiles } from '../nodejs/files.ts';
 import { cacheSnapshot } from '../nodejs/snapshots/snapshot-places.ts';
+import type { HighlightRecipe } from '../serve/page/preview/cached-highlight.ts';
 
 describeWith(() => nodeFiles.asset('descriptions') ?? '');
 parentPort?.on('message', async (recipe: string) => {
   await makeLazyFilesUsable();
-  const read: IncidentRecipe | Recipe = JSON.parse(recipe);
-  const text = await ('plan' in read ? makeIncidentSnapshot(read, nodeFiles) : makeSnapshot(recipe, nodeFiles));
-  parentPort?.postMessage(cacheSnapshot(snapshotName(recipe), text));
+  parentPort?.postMessage(cacheSnapshot(snapshotName(recipe), await textOf(recipe)));
 });
+
+async function textOf(recipe: string): Promise<string> {
+  const read: HighlightRecipe | IncidentRecipe | Recipe = JSON.parse(recipe);
+  if ('plan' in read) return makeIncidentSnapshot(read, nodeFiles);
+  if (!('played' in read)) return makeSnapshot(recipe, nodeFiles);
+  const { findHighlight } = await import('../serve/page/preview/highlight.ts');
+  return JSON.stringify((await findHighlight(read.played, nodeFiles)) ?? null);
+}

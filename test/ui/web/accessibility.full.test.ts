@@ -37,7 +37,7 @@ for (const [device, options] of devices)
           .toBe(options.viewport?.width);
         if (device === 'a phone') expect.soft(await page.evaluate(smallTargets), String(text)).toEqual([]);
       };
-      await page.locator('.flight').first().waitFor({ state: 'attached' });
+      await page.locator('.flight:not(.recorded)').first().waitFor({ state: 'attached' });
       await check(/\d+ ✓/);
       await taps('Course');
       await check('Electives');

@@ -186,7 +186,8 @@ export const smallestPrint = ({ page }: Visitor) =>
 
 export const welcome = 'cluster runs in this tab';
 
-export const isMoving = ({ page }: Visitor) => page.locator('.flight').first().waitFor({ state: 'attached' });
+export const isMoving = ({ page }: Visitor) =>
+  page.locator('.flight:not(.recorded)').first().waitFor({ state: 'attached' });
 
 /** @param use  a call of the page's store of files */
 export const inStorage = (learner: Visitor, use: string) =>

@@ -12,10 +12,11 @@ import { decideLanguage } from '../../../ui/words/decide-language.ts';
 import { saveFile } from '../../nodejs/save-file.ts';
 import { activeCache } from '../../nodejs/snapshots/snapshot-places.ts';
 import { takeFirstPictures } from '../../serve/page/first-pictures.ts';
-import { type WrittenFolder, writeFolder } from '../../serve/page/folder/write-folder.ts';
+import { replaceFiles, type WrittenFolder, writeFolder } from '../../serve/page/folder/write-folder.ts';
 import { servePage, usualPort } from '../../serve/page/page-server.ts';
+import { drawLessonPreviews, readFonts } from '../../serve/page/preview/lesson-previews.ts';
 import { createSite, type Site } from '../../serve/page/site.ts';
-import { createSiteSnapshots, snapshotPath } from '../../serve/page/site-snapshots.ts';
+import { createSiteSnapshots, type SiteSnapshots, snapshotPath } from '../../serve/page/site-snapshots.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus } from '../command.ts';
 import { withGivenDemoFolder } from '../demo-folders.ts';
 import { explanationOf } from '../export/explanation.ts';
@@ -74,7 +75,7 @@ export const runWeb: CommandRun = async (parsed, context) => {
     ...(out !== undefined && { firstPictures: await takeFirstPictures(published, files) }),
     ...(folders.length > 0 && { lessons: published, catalogue: openCatalogue(files, folders) }),
   });
-  if (out !== undefined) return writeSite(site, published, out, context);
+  if (out !== undefined) return writeSite(site, published, out, link !== undefined, context);
 
   const { ended } = waitForEnd(false);
   // One core stays free for the browser.
@@ -111,10 +112,12 @@ async function withPackedDemos(
 
 const threadCount = () => Math.min(MAX_THREADS, availableParallelism());
 
+/** @param hasAddress  only then can a chat show a preview image */
 async function writeSite(
   site: Site,
   lessons: readonly WrittenLesson[],
   folder: string,
+  hasAddress: boolean,
   context: CommandContext,
 ): Promise<number> {
   const isPrepared = activeCache() !== undefined;
@@ -128,9 +131,19 @@ async function writeSite(
       exitStatus.failed,
     );
   if (written.failed.size > 0) return exitStatus.failed;
-  if (isPrepared) return writeSnapshots(lessons, folder, context);
-  context.stdout.write('The cache is off, so no lesson was prepared: most will take some seconds to open.\n');
-  return exitStatus.good;
+  if (!isPrepared) {
+    context.stdout.write('The cache is off, so no lesson was prepared: most will take some seconds to open.\n');
+    return exitStatus.good;
+  }
+  const snapshots = createSiteSnapshots(lessons, threadCount());
+  try {
+    const problem =
+      (await writeSnapshots(lessons, snapshots, folder, context)) ??
+      (hasAddress ? await writePreviews(lessons, snapshots, folder, context) : undefined);
+    return problem === undefined ? exitStatus.good : complain(context, problem, exitStatus.failed);
+  } finally {
+    snapshots.close();
+  }
 }
 
 function reportOf({ count, removed, replaced }: WrittenFolder, folder: string): string[] {
@@ -150,36 +163,54 @@ function reportOf({ count, removed, replaced }: WrittenFolder, folder: string): 
   ];
 }
 
-/** Last, because the site already works without them. */
+/** After the pages, because the site already works without them. @returns a sentence if one cannot be saved */
 async function writeSnapshots(
   lessons: readonly WrittenLesson[],
+  snapshots: SiteSnapshots,
   folder: string,
   context: CommandContext,
-): Promise<number> {
+): Promise<string | undefined> {
   const { stdout } = context;
   stdout.write(
     `Preparing ${lessons.length === 1 ? 'the lesson so that it opens' : `${lessons.length} lessons so that they open`} at once. The site works without that: Ctrl-C skips the rest.\n`,
   );
-  const snapshots = createSiteSnapshots(lessons, threadCount());
   const jobs = lessons.map((lesson) => ({
     id: lesson.id,
     path: snapshotPath(lesson),
     snapshot: snapshots.get(snapshotPath(lesson)),
   }));
   const failed: string[] = [];
-  try {
-    for (const [index, { id, path, snapshot }] of jobs.entries()) {
-      const content = await snapshot;
-      if (content === undefined) failed.push(id);
-      const problem = content && saveFile(join(folder, path), content, { makesFolders: true });
-      if (problem) return complain(context, explainSaveProblem(problem), exitStatus.failed);
-      const done = index + 1;
-      const end = stdout.isTTY && done < jobs.length ? '\r' : '\n';
-      if (stdout.isTTY || done % 20 === 0 || done === jobs.length) stdout.write(`${done} of ${jobs.length}${end}`);
-    }
-  } finally {
-    snapshots.close();
+  for (const [index, { id, path, snapshot }] of jobs.entries()) {
+    const content = await snapshot;
+    if (content === undefined) failed.push(id);
+    const problem = content && saveFile(join(folder, path), content, { makesFolders: true });
+    if (problem) return explainSaveProblem(problem);
+    reportProgress(index + 1, jobs.length, context);
   }
   if (failed.length > 0) stdout.write(`Not prepared: ${failed.join(', ')}. verify says what is wrong with a lesson.\n`);
-  return exitStatus.good;
+  return undefined;
+}
+
+/** A lesson without a highlight keeps the picture of the first page. @returns a sentence if an image cannot be saved */
+async function writePreviews(
+  lessons: readonly WrittenLesson[],
+  snapshots: SiteSnapshots,
+  folder: string,
+  context: CommandContext,
+): Promise<string | undefined> {
+  context.stdout.write(`Playing ${counted(lessons.length, 'lesson')} for the pictures of the link previews.\n`);
+  const fonts = readFonts(context.platform.files);
+  const jobs = lessons.map((lesson) => ({ lesson, finding: snapshots.highlightOf(lesson) }));
+  const images: (readonly [string, Uint8Array])[] = [];
+  for (const [index, { finding, lesson }] of jobs.entries()) {
+    const highlight = await finding;
+    if (highlight) images.push(...drawLessonPreviews(lesson, (language) => highlight[language].scene, fonts));
+    reportProgress(index + 1, jobs.length, context);
+  }
+  return replaceFiles(new Map(images), folder);
+}
+
+function reportProgress(done: number, count: number, { stdout }: CommandContext): void {
+  const end = stdout.isTTY && done < count ? '\r' : '\n';
+  if (stdout.isTTY || done % 20 === 0 || done === count) stdout.write(`${done} of ${count}${end}`);
 }

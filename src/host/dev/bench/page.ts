@@ -36,7 +36,7 @@ const probe = `
   const readable = (selector, text) => Promise.all([painted, sees(selector, text)]).then((times) => Math.max(...times));
   window.firstScreen = readable('h1', 'cluster runs in this tab');
   window.lessonText = readable('.reading', 'broken on purpose');
-  window.moving = sees('.flight');
+  window.moving = sees('.flight:not(.recorded)');
   window.lesson = sees('.sc-scene');`;
 const firstLink = 'en/index.html';
 const lessonLink = 'en/learn/first-look.html';

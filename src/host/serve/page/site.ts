@@ -17,6 +17,7 @@ import type { Files } from '../../../platform/files.ts';
 import type { WebsiteViews } from '../../../ui/tutor/modes/website/website.ts';
 import { WEBSITE_ASSET } from '../../../ui/tutor/modes/website/website-world.ts';
 import type { RenderPage } from '../../../ui/web/frame/frame.ts';
+import { CHAPTERS_ASSET, chapterPictures } from '../../../ui/web/screens/pages/chapter-pictures.ts';
 import { findCompressed, packagedSnapshots } from '../../nodejs/snapshots/snapshot-places.ts';
 import { appManifest, pngIcons, svgIcon } from './app-manifest.ts';
 import { browserCheck } from './browser-check.ts';
@@ -24,7 +25,8 @@ import { docsPages, readDocs } from './docs/docs-pages.ts';
 import { documentOf, type Page } from './document.ts';
 import { firstPaint } from './first-paint.ts';
 import { notFoundPage } from './not-found-page.ts';
-import { drawOpenerPreview, drawPreview } from './preview-image.ts';
+import { drawPreview } from './preview/image.ts';
+import { readFonts } from './preview/lesson-previews.ts';
 import { SNAPSHOTS_FOLDER } from './site-snapshots.ts';
 import { SITEMAP_PATH, sitemapOf } from './sitemap.ts';
 import { type TutorPageOptions, tutorPages } from './tutor-pages.ts';
@@ -54,11 +56,13 @@ export async function createSite(files: Files, options: SiteOptions): Promise<Si
   };
   const names: readonly string[] = JSON.parse(asset('page-files.json'));
   const replaced = new Set(options.lessons && builtInLessonHeads(files)?.map(({ id }) => bodyName(id)));
+  const chapters = chapterPictures(files);
   const app = new Map([
     ...names.filter((name) => !replaced.has(name)).map((name) => [name, asset(name)] as const),
     ...Object.entries(options.lessons ? lessonAssets(options.lessons, builtInLessonHeads(files)) : {}),
     ...(options.lessons ? [[SEARCH_ASSET, JSON.stringify(indexLessons(options.lessons))] as const] : []),
     ...(options.catalogue ? [[CATALOGUE_ASSET, JSON.stringify(options.catalogue)] as const] : []),
+    [CHAPTERS_ASSET, JSON.stringify(chapters)],
     ['browser-check.js', browserCheck],
     ['first-paint.js', firstPaint],
     ['icon.svg', svgIcon],
@@ -80,22 +84,20 @@ export async function createSite(files: Files, options: SiteOptions): Promise<Si
   const paths = [...versioned.map(([path]) => path), ...docs.pages.map(({ path }) => path)];
 
   const { render }: { render: RenderPage } = await import(new URL('render.js', import.meta.url).href);
-  const font = JSON.parse(asset('letters.json'));
+  const fonts = readFonts(files);
   const website = readBuildOutput(files, WEBSITE_ASSET) as WebsiteViews;
-  const pages = tutorPages(options.lessons ?? builtInLessons(files) ?? [], website, options);
+  const pages = tutorPages(options.lessons ?? builtInLessons(files) ?? [], website, chapters, options);
   const html = (page: Page) => [page.path, () => documentOf(page, render, folder, options)] as const;
   const { address } = options;
+  // `web --out --link` replaces the previews of the lessons when it has played them.
+  const previewOf = (page: Page) =>
+    drawPreview(page, (page.preview.startsWith('es/') ? website.es : website.en).picture, fonts);
   return new Map<string, Content | (() => Content)>([
     ...versioned,
     ...packagedSnapshots().map((name) => [SNAPSHOTS_FOLDER + name, () => findCompressed(name) ?? ''] as const),
     ['offline.js', `const site = ${JSON.stringify({ folder, paths })};\n${asset('offline.js')}`],
     ...sources.images,
-    ...pages.map(({ picture, preview, subject, title }) => {
-      const cluster = (preview.startsWith('es/') ? website.es : website.en).picture;
-      const draw = () =>
-        picture ? drawOpenerPreview(title, subject, font, picture.scene) : drawPreview(title, subject, font, cluster);
-      return [preview, draw] as const;
-    }),
+    ...pages.map((page) => [page.preview, () => previewOf(page)] as const),
     ...(address === undefined ? [] : [[SITEMAP_PATH, sitemapOf([...pages, ...docs.pages], address)] as const]),
     ...[...docs.pages, notFoundPage(options), ...pages].map(html),
   ]);

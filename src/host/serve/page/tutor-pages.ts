@@ -2,7 +2,7 @@
 
 import { headOf, type WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
 import { shortVersionOf } from '../../../lessons/format/lesson/short-version.ts';
-import { LANGUAGES, type Language } from '../../../sim/lib/language.ts';
+import { type Bilingual, LANGUAGES, type Language } from '../../../sim/lib/language.ts';
 import { createState } from '../../../ui/tutor/app/statechart/state.ts';
 import { textFor } from '../../../ui/tutor/app/text/text.ts';
 import { firstStepHeader } from '../../../ui/tutor/app/views/header.ts';
@@ -12,6 +12,7 @@ import { soloVersionOf } from '../../../ui/tutor/modes/lesson/view/own-demo.ts';
 import type { WebsiteView, WebsiteViews } from '../../../ui/tutor/modes/website/website.ts';
 import { emptyProgress } from '../../../ui/tutor/saving/progress/progress-file.ts';
 import type { Frame } from '../../../ui/web/frame/frame.ts';
+import type { ChapterPictures } from '../../../ui/web/frame/page-blocks.ts';
 import { inlineOf, richOf, textOf } from '../../../ui/web/frame/rich.ts';
 import { closeUpFigure } from '../../../ui/web/screens/figure.ts';
 import { homeOf } from '../../../ui/web/screens/home.ts';
@@ -21,6 +22,7 @@ import { addressOf, type Link } from '../../../ui/web/site/link.ts';
 import { pageWords } from '../../../ui/web/words/page-words.ts';
 import type { DocumentOptions, Page } from './document.ts';
 import type { FirstPicture, FirstPictures } from './first-pictures.ts';
+import { previewPath } from './preview/lesson-previews.ts';
 
 export interface TutorPageOptions extends DocumentOptions {
   /** Makes the HTML that a lesson's page has for visitors without JavaScript. */
@@ -28,18 +30,15 @@ export interface TutorPageOptions extends DocumentOptions {
   readonly firstPictures?: FirstPictures;
 }
 
-interface TutorPage extends Page {
-  readonly picture?: FirstPicture | undefined;
-}
-
 /** @returns the pages; the last one is the site's root */
 export function tutorPages(
   lessons: readonly WrittenLesson[],
   website: WebsiteViews,
+  chapters: Bilingual<ChapterPictures>,
   options: TutorPageOptions,
-): TutorPage[] {
+): Page[] {
   const { language, lesson } = options;
-  const pages = LANGUAGES.flatMap((each) => pagesIn(each, lessons, website[each], options));
+  const pages = LANGUAGES.flatMap((each) => pagesIn(each, lessons, website[each], chapters[each], options));
   const atRoot = pages.filter(({ path }) => path === addressOf({ lesson, lang: language }));
   return [...pages, ...atRoot.map((page) => ({ ...page, path: 'index.html' }))];
 }
@@ -48,8 +47,9 @@ function pagesIn(
   language: Language,
   lessons: readonly WrittenLesson[],
   website: WebsiteView,
+  chapters: ChapterPictures,
   { explanationOf, firstPictures }: TutorPageOptions,
-): TutorPage[] {
+): Page[] {
   const [text, words] = [textFor(language), pageWords[language]];
   const allLessons = listLessons(lessons.map(headOf), emptyProgress, language);
   const page = (
@@ -64,16 +64,19 @@ function pagesIn(
       title,
       subject,
       description,
-      preview: path.replace(/html$/, 'png'),
+      preview: previewPath(place),
       canonical: path,
       frame: () => ({ language, place, ...screen() }),
     };
   };
   const newLearner = { allLessons, overview: () => ({ today: [] }) };
   const list = () =>
-    listOf({ ...newLearner, state: { ...createState(language), arrangement: 'course' }, found: () => [] });
+    listOf(
+      { ...newLearner, state: { ...createState(language), arrangement: 'course' }, found: () => [] },
+      () => chapters,
+    );
   /** @param version  the whole lesson, or its short version */
-  const lessonPage = (version: WrittenLesson, whole: WrittenLesson): TutorPage => {
+  const lessonPage = (version: WrittenLesson, whole: WrittenLesson): Page => {
     const { subject, summary, title } = version.texts[language];
     const picture = version.steps[0] === whole.steps[0] ? firstPictures?.get(whole.id)?.[language] : undefined;
     const description = textOf(inlineOf(summary)) || words.description;
@@ -81,7 +84,6 @@ function pagesIn(
       ...page({ lesson: version.id }, [title, subject, description], () => firstStep(version, language, picture)),
       canonical: addressOf({ lesson: whole.id, lang: language }),
       explanation: explanationOf && (() => explanationOf(version, language)),
-      picture,
     };
   };
   return [

@@ -101,6 +101,8 @@ export interface Flight {
   /** The position in a series of messages. Each message starts after the earlier messages. */
   readonly turn: number;
   readonly isSlow?: boolean;
+  /** It travels again and again, for as long as the drawing has it. */
+  readonly isRecorded?: boolean;
   readonly looks?: string | undefined;
   /** Where a request was lost. */
   readonly lostAt?: Point | undefined;

@@ -1,5 +1,6 @@
 /** The blocks that pages and menus are made of. */
 
+import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
 import type { Standing } from '../../tutor/modes/course/lesson-summary.ts';
 import type {
   EarlierScoresBlock,
@@ -14,6 +15,7 @@ import type { ListRow } from '../../tutor/modes/home/lists/row.ts';
 import type { SkillsView } from '../../tutor/modes/home/skills/view.ts';
 import type { ChartBlock } from './chart.ts';
 import type { Button, Card, PageAction } from './controls.ts';
+import type { Drawing } from './drawing.ts';
 import type { Rich } from './rich.ts';
 
 export type PageBlock =
@@ -51,7 +53,15 @@ export interface GroupRow extends RowBase {
   /** If there are any, their signs replace the figure. */
   readonly standings: readonly Standing[];
   readonly rows: readonly PageRow[];
+  readonly picture?: ChapterPicture | undefined;
 }
+
+export type ChapterPicture =
+  | { readonly kind: 'closeUp'; readonly closeUp: CloseUp }
+  | { readonly kind: 'drawing'; readonly drawing: Drawing };
+
+/** By the chapter's id. */
+export type ChapterPictures = Readonly<Record<string, ChapterPicture>>;
 
 type ExamBlock =
   | PlanBlock

@@ -9,7 +9,7 @@ import type { Learner } from '../../tutor/modes/home/lists/row.ts';
 import type { WebsiteView } from '../../tutor/modes/website/website.ts';
 import { clip, withoutColours } from '../../words/line.ts';
 import { drawByNode } from '../drawing/by-node/draw-by-node.ts';
-import type { Drawing, Shape, ShapeButton } from '../frame/drawing.ts';
+import type { Drawing, Flight, Shape, ShapeButton } from '../frame/drawing.ts';
 import type { Home } from '../frame/frame.ts';
 import { pageWords } from '../words/page-words.ts';
 import { openerButton } from './opener.ts';
@@ -31,17 +31,18 @@ export function homeOf(
 ): Home {
   const words = pageWords[language];
   const { switches, touched } = website;
-  // The visitor calls the Service by its address. No request travels until the website runs.
-  const picture = { ...website.picture, dns: undefined, trips: cluster ? website.picture.trips : [] };
-  const draw = (width: number) => ({
-    ...withFlips(
-      drawByNode(picture, { width, isLarge: true, traffic: cluster?.traffic(), controls: switches }),
-      switches,
-    ),
-    // The static page does not know its room, so the style sheet scales the drawing.
-    zoom: undefined,
-    description: describeScene(picture).join(' '),
-  });
+  // The visitor calls the Service by its address.
+  const picture = { ...website.picture, dns: undefined };
+  const draw = (width: number): Drawing => {
+    const drawing = drawByNode(picture, { width, isLarge: true, traffic: cluster?.traffic(), controls: switches });
+    return {
+      ...withFlips(drawing, switches),
+      flights: cluster ? drawing.flights : drawing.flights.map(asRecorded),
+      // The static page does not know its room, so the style sheet scales the drawing.
+      zoom: undefined,
+      description: describeScene(picture).join(' '),
+    };
+  };
   const off = switches.filter(({ isOn }) => !isOn);
   const stopped = off.find(({ at }) => at === touched) ?? off.at(-1);
   const [, program] = stopped?.at.split('/') ?? [];
@@ -65,6 +66,11 @@ export function homeOf(
     isRunning: cluster !== undefined,
     command: website.line === '' ? '' : `$ ${website.line}\n${clip(lastLine, longestOutput)}`,
   };
+}
+
+/** The running website sends the same requests under the same keys. */
+function asRecorded(flight: Flight, turn: number): Flight {
+  return { ...flight, key: `recorded ${flight.key}`, turn, isRecorded: true };
 }
 
 /** The first page has no shell, so its switches go to the website. */

@@ -9,6 +9,7 @@ import { confirmButton } from './confirmation.ts';
 import { figureOf } from './figure.ts';
 import { screenKeys } from './keys.ts';
 import { toolsOf } from './menu.ts';
+import { chapterPictures } from './pages/chapter-pictures.ts';
 import { examResultSheet, examStartSheet } from './pages/exam.ts';
 import { listOf } from './pages/list.ts';
 import { skillsSheet } from './pages/skills.ts';
@@ -39,7 +40,7 @@ export function frameOf(
   home: () => Home,
 ): Frame {
   const { language, message, sticky } = model.state;
-  const screen = screenOf(model, shell, home);
+  const screen = screenOf(model, shell, options, home);
   const view = (screen.work ?? screen.talk?.speaker) ? screen.view : model.overlay && viewOf(model);
   const pager = model.overlay === 'pager' ? model.terminal?.pager : undefined;
   return {
@@ -68,7 +69,12 @@ function layersOf({ overlay, state, window }: PageModel, hasScene: boolean): num
   return views.reduce((sum, view) => sum + 1 + stepsIn(view), Number(isAsking) + Number(window !== undefined));
 }
 
-function screenOf(model: PageModel, shell: ShellPane | undefined, home: () => Home): Partial<Frame> {
+function screenOf(
+  model: PageModel,
+  shell: ShellPane | undefined,
+  options: TutorOptions,
+  home: () => Home,
+): Partial<Frame> {
   const { policy, screen } = model;
   const { language, preview } = model.state;
   if (preview) return previewFrame(preview, language);
@@ -80,7 +86,7 @@ function screenOf(model: PageModel, shell: ShellPane | undefined, home: () => Ho
     case 'welcome':
       return { home: home() };
     case 'list':
-      return { page: listOf(model) };
+      return { page: listOf(model, () => chapterPictures(options.platform.files)[language]) };
     case 'skills':
       return { page: skillsSheet(model) };
     case 'examStart':

@@ -2,7 +2,7 @@
 
 import { lstatSync, readFileSync, rmdirSync, unlinkSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { explainSaveProblem, systemReason } from '../../../../platform/save-problem.ts';
+import { explainSaveProblem, type SaveProblem, systemReason } from '../../../../platform/save-problem.ts';
 import { attempt } from '../../../nodejs/attempt.ts';
 import { saveFile } from '../../../nodejs/save-file.ts';
 import { isOwnPage } from '../document.ts';
@@ -58,6 +58,19 @@ export function writeFolder(site: Site, snapshots: readonly string[], folder: st
   const removal = removeFiles(folder, new Map(earlier));
   problem = saveWrittenList(folder, new Map([...own, ...earlier.filter(([path]) => removal.failed.has(path))]));
   return problem ? explainSaveProblem(problem) : { count: paths.length, ...removal };
+}
+
+/** Gives files that `writeFolder` has written another content. @returns a sentence if that has failed */
+export function replaceFiles(files: ReadonlyMap<string, Uint8Array>, folder: string): string | undefined {
+  const list = new Map(readWrittenList(folder));
+  let problem: SaveProblem | undefined;
+  for (const [path, content] of files) {
+    problem ??= saveFile(join(folder, path), content);
+    if (!problem) list.set(path, checksumOf(content));
+  }
+  const ofList = saveWrittenList(folder, list);
+  problem ??= ofList;
+  return problem && explainSaveProblem(problem);
 }
 
 function removeFiles(folder: string, files: WrittenList): Removal {

@@ -26,7 +26,7 @@ export interface WebsiteView {
   readonly output: string;
 }
 
-/** The build keeps the first view for the static page. */
+/** The build keeps the first view for the static page. Its trips are a recording. */
 export type WebsiteViews = Bilingual<WebsiteView>;
 
 const focus: Focus = {

@@ -8,7 +8,7 @@ import { type ListSource, listAbove, listViewOf } from '../../../tutor/modes/hom
 import type { Choice, Destination, ListRow } from '../../../tutor/modes/home/lists/row.ts';
 import type { Button, PageAction } from '../../frame/controls.ts';
 import type { Sheet } from '../../frame/frame.ts';
-import type { LinkRow, PageRow } from '../../frame/page-blocks.ts';
+import type { ChapterPictures, LinkRow, PageRow } from '../../frame/page-blocks.ts';
 import { inlineOf } from '../../frame/rich.ts';
 import { type Link, linkToLesson, linkToList, websiteLink } from '../../site/link.ts';
 import { pageWords } from '../../words/page-words.ts';
@@ -18,7 +18,8 @@ interface Marks {
   readonly selected: RowPath | undefined;
 }
 
-export function listOf(source: ListSource & { readonly state: TutorState }): Sheet {
+/** @param pictures  is called only for a list with chapters */
+export function listOf(source: ListSource & { readonly state: TutorState }, pictures: () => ChapterPictures): Sheet {
   const { arrangement, find, homeRow, language, unfolded } = source.state;
   const text = textFor(language);
   const query = find.filters.lessons ?? '';
@@ -36,7 +37,7 @@ export function listOf(source: ListSource & { readonly state: TutorState }): She
     field: { label: text.home.search, value: query, wantsFocus: find.asking?.kind === 'filter' },
     blocks: [
       { kind: 'text', text: inlineOf(introduction) },
-      { kind: 'list', rows: pageRowsOf(rows, { highlighted, selected }, language) },
+      { kind: 'list', rows: pageRowsOf(rows, { highlighted, selected }, language, pictures) },
     ],
   };
 }
@@ -57,21 +58,27 @@ export function linkRowOf({ about, leadsTo, lesson, ...words }: Choice, lang: La
   };
 }
 
-function pageRowsOf(rows: readonly ListRow[], marks: Marks, lang: Language): PageRow[] {
+function pageRowsOf(
+  rows: readonly ListRow[],
+  marks: Marks,
+  lang: Language,
+  pictures: () => ChapterPictures,
+): PageRow[] {
   return rows.map((row, index) => {
     const within = (path: RowPath | undefined) => (path?.[0] === index ? path.slice(1) : undefined);
     const highlighted = within(marks.highlighted);
     const selected = within(marks.selected);
     const isSelected = selected?.length === 0;
     if (row.kind === 'choice') return { ...linkRowOf(row, lang), isHighlighted: highlighted !== undefined, isSelected };
-    const { about, advice: _advice, hasSigns, lessons, ...words } = row;
+    const { about, advice: _advice, chapter, hasSigns, lessons, ...words } = row;
     return {
       ...words,
       about: inlineOf(about),
       isSelected,
       isOpen: selected !== undefined && !isSelected,
       standings: hasSigns ? lessons.map(({ standing }) => standing) : [],
-      rows: pageRowsOf(row.rows, { highlighted, selected }, lang),
+      rows: pageRowsOf(row.rows, { highlighted, selected }, lang, pictures),
+      picture: chapter === undefined ? undefined : pictures()[chapter],
     };
   });
 }

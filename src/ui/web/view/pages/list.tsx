@@ -4,6 +4,7 @@ import { type Standing, standingSigns } from '../../../tutor/modes/course/lesson
 import type { GroupRow, LinkRow, PageRow } from '../../frame/page-blocks.ts';
 import { Control } from '../parts/controls.tsx';
 import { rich } from '../parts/text.tsx';
+import { ChapterPictureView } from './chapter-picture.tsx';
 
 /** A list as a page of its own, with a panel for each section. */
 export function ListPanels({ rows }: { readonly rows: readonly PageRow[] }) {
@@ -57,10 +58,10 @@ function Choice(row: LinkRow) {
 
 /** A folded group still shows the learner's place in it. */
 function Group(group: GroupRow) {
-  const { about, figure, isOpen, isSelected, rows, standings } = group;
+  const { about, figure, isOpen, isSelected, picture, rows, standings } = group;
   const place = highlightedIn(rows);
   return (
-    <li className="list-group">
+    <li className={picture ? 'list-group pictured' : 'list-group'}>
       <details open={isOpen}>
         <summary className="list-row" data-selected={isSelected || undefined}>
           <Names {...group} />
@@ -72,6 +73,7 @@ function Group(group: GroupRow) {
         <p>{rich(about)}</p>
         <Rows rows={rows} />
       </details>
+      {picture && <ChapterPictureView picture={picture} />}
       {place.length > 0 && <Rows rows={place} />}
     </li>
   );

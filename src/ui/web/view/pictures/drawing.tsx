@@ -90,12 +90,27 @@ function Flights({ flights }: { readonly flights: readonly Flight[] }) {
       count: known.count + added.length,
     });
   }
-  return known.shown.map(({ health, isSlow, looks = '', lostAt, path, turn }, index) => (
-    <g key={known.count - known.shown.length + index} className={`${health} ${looks}`}>
-      <path className={`flight turn-${Math.min(turn, 7)}${isSlow ? ' slow' : ''}`} d={path} pathLength={100} />
+  return known.shown.map((flight, index) => (
+    <FlightView
+      key={known.count - known.shown.length + index}
+      flight={flight}
+      isOver={!flights.some(({ key }) => key === flight.key)}
+    />
+  ));
+}
+
+/** A recorded flight that is over does not start again. */
+function FlightView({ flight, isOver }: { readonly flight: Flight; readonly isOver: boolean }) {
+  const { health, isRecorded, isSlow, looks = '', lostAt, path, turn } = flight;
+  const [hasEnded, setHasEnded] = useState(false);
+  if (hasEnded) return null;
+  const className = `flight turn-${Math.min(turn, 7)}${isSlow ? ' slow' : ''}${isRecorded ? ' recorded' : ''}`;
+  return (
+    <g className={`${health} ${looks}`} onAnimationIteration={() => setHasEnded(isOver)}>
+      <path className={className} d={path} pathLength={100} />
       {lostAt && <path className="lost" d={`M${lostAt[0] - 6} ${lostAt[1] - 14}l12 12m0-12l-12 12`} />}
     </g>
-  ));
+  );
 }
 
 interface ShapeProps {

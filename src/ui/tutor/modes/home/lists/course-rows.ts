@@ -49,6 +49,7 @@ function chapterGroup(chapter: Chapter, allLessons: readonly LessonSummary[], la
     ...lessonGroup(course.title(chapter), lessons, language, rows),
     note: course.idea(chapter),
     hasSigns: chapter !== FIRST_STEPS,
+    chapter: chapter.id,
   };
 }
 

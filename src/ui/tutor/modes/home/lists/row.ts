@@ -48,6 +48,8 @@ export interface Group extends RowWords {
   readonly lessons: readonly LessonSummary[];
   /** A short chapter shows a sign for each lesson instead of its figure. */
   readonly hasSigns?: boolean;
+  /** The id of the course's chapter that it stands for. */
+  readonly chapter?: string;
 }
 
 export interface Learner {

@@ -21,7 +21,7 @@ export function CloseUpView({ block }: { readonly block: CloseUpBlock }) {
   const { headline, notes, links } = closeUp;
   const drawing = (
     <div className="cu-drawing">
-      <Drawing closeUp={closeUp} />
+      <CloseUpDrawing closeUp={closeUp} />
       {move && <MoveView move={move} travel={block.travel} drawn={closeUp} />}
     </div>
   );
@@ -54,7 +54,7 @@ export function CloseUpView({ block }: { readonly block: CloseUpBlock }) {
   );
 }
 
-function Drawing({ closeUp }: { readonly closeUp: CloseUp }) {
+export function CloseUpDrawing({ closeUp }: { readonly closeUp: CloseUp }) {
   switch (closeUp.of) {
     case 'apiServer':
       return <ApiServer {...closeUp} />;

@@ -1,8 +1,11 @@
 /** Turns text into filled polygons, for the image of a link preview. */
-import { type Polygon, placed } from './png.ts';
+import { type Polygon, placed } from '../png.ts';
+import { signs } from './signs.ts';
 
 /** The outline of each letter in thousandths of the font's size. `scripts/letters.mjs` makes them. */
 export type Font = Readonly<Record<string, { readonly advance: number; readonly outline: readonly Polygon[] }>>;
+
+export type Fonts = Readonly<Record<'bold' | 'plain', Font>>;
 
 /** In pixels. */
 interface TextPosition {
@@ -29,5 +32,5 @@ export function widthOf(font: Font, text: string): number {
 }
 
 function lettersOf(font: Font, text: string) {
-  return [...text].flatMap((letter) => font[letter] ?? font['?'] ?? []);
+  return [...text].flatMap((letter) => font[letter] ?? signs[letter] ?? font['?'] ?? []);
 }
