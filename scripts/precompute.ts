@@ -1,10 +1,11 @@
 /** Data that the build computes once to make every start faster: parsed lessons, the first cluster, snapshots of clusters, the chapters' pictures, the field descriptions. */
 
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { brotliCompress, constants } from 'node:zlib';
+import { brotliCompress, brotliDecompressSync, constants } from 'node:zlib';
 import { readStarters, STARTERS_ASSET } from '../src/host/cli/try/starter-files.ts';
+import { attempt } from '../src/host/nodejs/attempt.ts';
 import { nodeFiles } from '../src/host/nodejs/files.ts';
 import { takeChapterPictures } from '../src/host/serve/page/preview/chapter-pictures.ts';
 import { EXAM_FOLDER } from '../src/lessons/exam/library.ts';
@@ -48,13 +49,13 @@ const PARTS = {
   clusters: clusterData,
   snapshots: lessonSnapshots,
   pictures: chapterData,
-} satisfies Record<string, (root: string) => Data | Promise<Data>>;
+} satisfies Record<string, (root: string, outdir: string) => Data | Promise<Data>>;
 
 type Part = keyof typeof PARTS;
 
 /** @returns the names of the written files. @throws InputError if a lesson has errors */
 export async function precompute(root: string, outdir: string, part: Part): Promise<string[]> {
-  const data: Data = await PARTS[part](root);
+  const data: Data = await PARTS[part](root, outdir);
   for (const [name, content] of Object.entries(data)) writeFileSync(join(outdir, name), content);
   return Object.keys(data);
 }
@@ -115,8 +116,12 @@ async function lessonSnapshots(root: string): Promise<Data> {
   return Object.fromEntries(await Promise.all(snapshots));
 }
 
-async function chapterData(root: string): Promise<Data> {
-  return { [CHAPTERS_ASSET]: JSON.stringify(await takeChapterPictures(libraryAt(root).lessons, nodeFiles)) };
+/** It opens the lessons from the snapshots that the build has written. */
+async function chapterData(root: string, outdir: string): Promise<Data> {
+  const read = async (recipe: string) =>
+    attempt(() => brotliDecompressSync(readFileSync(join(outdir, snapshotName(recipe)))).toString());
+  const files = { ...nodeFiles, snapshots: { read } };
+  return { [CHAPTERS_ASSET]: JSON.stringify(await takeChapterPictures(libraryAt(root).lessons, files)) };
 }
 
 /** The highest quality, 11, saves 2 % more and takes three times as long. */

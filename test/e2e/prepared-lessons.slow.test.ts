@@ -14,10 +14,12 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { nodeFiles } from '../../src/host/nodejs/files.ts';
+import { checksumOf, LIST_NAME } from '../../src/host/serve/page/folder/written-list.ts';
 import { OPENERS } from '../../src/lessons/format/lesson/course.ts';
 import type { WrittenLesson } from '../../src/lessons/format/lesson/lesson.ts';
 import { worldOfStage } from '../../src/lessons/format/lesson/project.ts';
@@ -135,3 +137,16 @@ test(
       expect(readBootSnapshot(gunzipSync(written(lesson)).toString()).state.hosts.has('cp-1')).toBe(true);
   },
 );
+
+test("web --out --link plays a demo for its previews, and lists them as the site's own", VARIATION, async () => {
+  const { home, run } = newHome();
+  const demo = fileURLToPath(new URL('../../examples/demo/drain.md', import.meta.url));
+  const publish = async (...flags: string[]) => {
+    await run('web', '--out', 'site', '--lessons', demo, ...flags);
+    const { files } = JSON.parse(readFileSync(join(home, 'site', LIST_NAME), 'utf8'));
+    const checksum = checksumOf(readFileSync(join(home, 'site/es/learn/drain-md.png')));
+    expect(files['es/learn/drain-md.png']).toBe(checksum);
+    return checksum;
+  };
+  expect(await publish('--link', 'https://example.org/')).not.toBe(await publish());
+});

@@ -127,5 +127,5 @@ test("a lesson's row has its summary with the Markdown parsed, and keeps the sig
   const model = fakeModel({ arrangement: 'course' });
   const allLessons = model.allLessons.map((lesson) => ({ ...lesson, summary: '**Run** `ls *_a`' }));
   const about = [{ tag: 'strong', children: ['Run'] }, ' ', { tag: 'code', children: ['ls *_a'] }];
-  expect(JSON.stringify(listOf({ ...model, allLessons }))).toContain(`"about":${JSON.stringify(about)}`);
+  expect(JSON.stringify(listOf({ ...model, allLessons }, () => ({})))).toContain(`"about":${JSON.stringify(about)}`);
 });

@@ -5,9 +5,9 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } fro
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import { OPENERS } from '../../../src/lessons/format/lesson/course.ts';
+import { CHAPTERS, OPENERS } from '../../../src/lessons/format/lesson/course.ts';
 import { bin } from '../../support/built-program.ts';
-import { inBrowser, phone, serveFiles, sharedBrowser } from './browser.ts';
+import { inBrowser, isMoving, phone, serveFiles, sharedBrowser } from './browser.ts';
 
 const visit = sharedBrowser();
 const folder = mkdtempSync(join(tmpdir(), 'k8sd-site-'));
@@ -55,6 +55,13 @@ test('every page names its canonical address, and the sitemap lists each of thos
 test("each chapter's first lesson has its picture", () => {
   for (const id of OPENERS)
     for (const language of ['en', 'es']) expect(read(`${language}/learn/${id}.html`)).toContain('class="close-up');
+});
+
+test("each chapter has its picture in the course's list, and the first page has none of them", () => {
+  for (const language of ['en', 'es']) {
+    expect(read(`${language}/lessons.html`).match(/class="chapter-picture"/g)).toHaveLength(CHAPTERS.length);
+    expect(read(`${language}/index.html`)).not.toContain('chapter-picture');
+  }
 });
 
 test('a page of the docs has its language and description, and links to the other language', () => {
@@ -130,6 +137,19 @@ inBrowser(
     expect(await learner.page.evaluate(size)).toEqual([1200, 630]);
   },
 );
+
+inBrowser('the first page repeats recorded requests until the simulator runs, unless motion is reduced', async () => {
+  const { address } = await serveFiles((path) => readFileSync(join(site, path)));
+  const moving = `document.getAnimations().filter(({ animationName }) => animationName === 'travel-and-wait').length`;
+  const { page } = await visit(`${address}en/index.html`, { javaScriptEnabled: false });
+  expect(await page.evaluate(moving)).toBe(8);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  expect(await page.evaluate(moving)).toBe(0);
+
+  const visitor = await visit(`${address}en/index.html`);
+  await isMoving(visitor);
+  await visitor.page.locator('.recorded').last().waitFor({ state: 'detached' });
+});
 
 inBrowser('without scripts, a narrow phone shows the whole picture, and answers only when unfolded', async () => {
   const { address } = await serveFiles((path) => readFileSync(join(site, path)));

@@ -44,7 +44,7 @@ export const contentSecurityPolicy =
   "default-src 'none'; script-src 'self'; worker-src 'self'; style-src 'self'; connect-src 'self'; img-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'";
 
 /** A picture has its geometry in `style` attributes. The policy of its page allows exactly those. */
-function policyFor(html: string): string {
+export function policyFor(html: string): string {
   const styles = new Set(Array.from(html.matchAll(/<[^<>]* style="([^"]*)"/g), ([, style = '']) => style));
   if (styles.size === 0) return contentSecurityPolicy;
   const hashes = [...styles].map((style) => `'sha256-${createHash('sha256').update(style).digest('base64')}'`);

@@ -6,7 +6,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
 import { systemReason } from '../../../platform/save-problem.ts';
-import { contentSecurityPolicy, isOwnPage } from './document.ts';
+import { contentSecurityPolicy, isOwnPage, policyFor } from './document.ts';
 import { NOT_FOUND_PATH } from './not-found-page.ts';
 import { ownAddresses } from './own-addresses.ts';
 import { contentOf, type Site } from './site.ts';
@@ -116,7 +116,8 @@ function createHandler(
       ...(encoding !== 'identity' && { 'content-encoding': encoding }),
       'cache-control': path.startsWith('app-') ? forEver : 'no-cache',
       // A worker follows the policy of its own response, not that of the page. Exported lessons state their own.
-      ...((path.endsWith('.js') || isOwnPage(text)) && { 'content-security-policy': contentSecurityPolicy }),
+      ...(isOwnPage(text) && { 'content-security-policy': policyFor(text) }),
+      ...(path.endsWith('.js') && { 'content-security-policy': contentSecurityPolicy }),
       'x-content-type-options': 'nosniff',
       vary: 'accept-encoding',
     });

@@ -16,12 +16,15 @@ import { lessons as written } from '../../../lessons/all-lessons.ts';
 const heads = written.map(headOf);
 const fresh = listLessons(heads, { version: progressVersion, lessons: {} }, 'en');
 const listFor = (state: Partial<TutorState>) =>
-  listOf({
-    overview: () => ({ today: [] }),
-    state: { ...createState('en'), ...state },
-    allLessons: fresh,
-    found: () => [],
-  });
+  listOf(
+    {
+      overview: () => ({ today: [] }),
+      state: { ...createState('en'), ...state },
+      allLessons: fresh,
+      found: () => [],
+    },
+    () => ({}),
+  );
 const withInner = (row: PageRow): PageRow[] => [row, ...(row.kind === 'group' ? row.rows.flatMap(withInner) : [])];
 const rowsFor = (state: Partial<TutorState>) =>
   listFor(state).blocks.flatMap((block) => (block.kind === 'list' ? block.rows.flatMap(withInner) : []));

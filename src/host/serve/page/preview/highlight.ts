@@ -52,18 +52,23 @@ export async function findHighlight(lesson: WrittenLesson, files: Files): Promis
   return best?.highlight;
 }
 
-/** Yields when a step opens and after each command, with what that has read. It ends at the first step whose cause is secret, and before the solution of the last task. */
+/**
+ * Yields when a step opens, and after each command with what that has read. It ends before anything could tell a cause: at the question for a
+ * suspect, at a task whose cause is secret, and at the last task.
+ */
 async function* momentsOf(run: LessonPlay): AsyncGenerator<LastCommand | undefined> {
   const { lesson, prepared } = run;
-  for (const [index, { ask }] of lesson.steps.entries()) {
+  for (const [index, { ask, goals }] of lesson.steps.entries()) {
     yield undefined;
-    const isSecret = focusOf(run, 'en').isSecret || (ask !== undefined && isHypothesis(ask));
-    if (isSecret || index === lastTask(lesson).step || lesson.project) return;
+    const { isSecret } = focusOf(run, 'en');
+    if ((ask && isHypothesis(ask)) || (isSecret && goals.length > 0) || index === lastTask(lesson).step) return;
+    // The stages of a project need the learner's code.
+    if (lesson.project) return;
     for (const line of followedCommandsAt(lesson, index)) {
       const footprint = new Footprint(prepared.world, undefined);
       const stop = prepared.gateway.onActivity((activity, by) => footprint.add(activity, by));
       await demonstrate(prepared, line, () => {}).finally(stop);
-      yield footprint;
+      yield isSecret ? undefined : footprint;
     }
     if (!(await awaitState(prepared.world, awaitedAt(lesson, index), 0))) return;
     await run.observe();
