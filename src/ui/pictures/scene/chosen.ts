@@ -128,6 +128,7 @@ const detailsOfEntries: readonly (readonly [RegExp, ...DetailKind[]])[] = [
   [/^(dns$|env\/)/, 'rule'],
   [/^(configmap|env|secret)\//, 'value'],
   [/^(access(\/|$)|(clusterrole|httproute|ingress|networkpolicy|role)\/)/, 'rule'],
+  [/^networkpolicy\//, 'label'],
   [/^(cronjob|job|release)\//, 'remark'],
 ];
 

@@ -38,6 +38,8 @@ export interface Group {
   /** A namespace or a release, which is drawn around the group. */
   readonly frame?: Thing | undefined;
   readonly visitors: readonly Visitor[];
+  /** The visitors do not belong to the frame, and stand before it. */
+  readonly hasGuests?: boolean | undefined;
   /** What a request passes before it reaches a tier, in that order: a name in DNS, a Gateway, an Ingress. */
   readonly entrance: readonly Thing[];
   /** From left to right: a caller stands before what it calls. */

@@ -1,7 +1,7 @@
 /** The ever smaller levels of detail of a scene. A painter takes the first level that fits its room. */
 
 import type { Detail, DetailKind, Thing } from '../facts/thing.ts';
-import { type ClusterScene, thingsOf } from './cluster-scene.ts';
+import { type Arranged, type ClusterScene, thingsOf } from './cluster-scene.ts';
 
 export interface Level {
   /** A pod is drawn with its sign and name, as its sign alone, or as part of a count. */
@@ -40,6 +40,11 @@ export function levelsOf(scene: ClusterScene): Level[] {
     { ...named([], 0), pods: 'signs' },
     { ...named([], 0), pods: 'counts' },
   ];
+}
+
+/** A visitor shows only its labels, and only where labels are the subject, as before the wall of a policy. */
+export function levelOfVisitors(level: Level, { askedDetails }: Arranged): Level {
+  return { ...level, details: level.details.filter((kind) => kind === 'label' && askedDetails.includes(kind)) };
 }
 
 /**

@@ -9,7 +9,8 @@ export function mapThings(scene: ClusterScene, change: Change): ClusterScene {
   const inBox = (pods: Pods): Pods => ({ ...pods, listed: pods.listed.map(one) });
   const owner = (each: Owner): Owner => ({ ...one(each), pods: inBox(each.pods), owners: each.owners.map(owner) });
   const component = (each: Component): Component => ({ ...one(each), copies: each.copies.map(one) });
-  const group = ({ entrance, frame, tiers, visitors }: Group): Group => ({
+  const group = ({ entrance, frame, tiers, visitors, ...rest }: Group): Group => ({
+    ...rest,
     frame: frame && one(frame),
     visitors: visitors.map(one),
     entrance: entrance.map(one),

@@ -11,6 +11,8 @@ export interface LastCommand {
   readonly selection: Selection | undefined;
   /** The last of its requests that a pod's node has answered. */
   readonly call?: PodCall | undefined;
+  /** What it has asked for with `--as`: the request that was refused, or else the first. */
+  readonly access?: Access | undefined;
 }
 
 /** A request such as `exec` or `logs`, which the API server passes on to a pod's node. */
@@ -19,6 +21,17 @@ export interface PodCall {
   readonly verb: string;
   /** The key of the pod. */
   readonly pod: string;
+}
+
+export interface Access {
+  readonly as: string;
+  readonly verb: string;
+  /** `pods/log`, `deployments.apps` */
+  readonly resource: string;
+  /** Empty for all namespaces. */
+  readonly namespace: string;
+  /** Empty for all objects. */
+  readonly name: string;
 }
 
 /** One thing that the line has read or changed. */

@@ -229,6 +229,18 @@ test('a permission needs a binding, a role and a rule', async () => {
   const links = ['ines good hers', 'hers good reader'];
   expect(drawn(asking())).toEqual(['ines: get pods/log: allowed | hers | reader; get=pods/log', ...links]);
   expect(drawn()).toEqual(['ines | hers | reader; get=pods/log', ...links]);
+  const typed = (verb: string, namespace: string) => {
+    const access = { as: 'ines', verb, resource: 'pods/log', namespace, name: '' };
+    const lastCommand = { atUs: 0, read: new Map(), changed: new Map(), selection: undefined, access };
+    return accessOf({ ...subject(asking()), lastCommand })
+      .flat()
+      .map(lineOf)
+      .slice(1)
+      .join(' | ');
+  };
+  expect(typed('delete', 'default')).toBe('hers | reader: no rule allows delete pods/log; get=pods/log');
+  expect(typed('get', 'kube-system')).toBe('RoleBinding?: none in kube-system');
+  expect(typed('get', '')).toBe('ClusterRoleBinding?: does not exist');
 });
 
 test('a manifest says how it differs from the object that was made of it', async () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Predicate } from '../../../../src/lessons/format/task/goal.ts';
-import { thingsOf } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
+import { thingsOf, visitorsOf } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
 import { componentOf } from '../../../../src/ui/pictures/scene/component-of.ts';
 import { describeScene } from '../../../../src/ui/pictures/scene/describe-scene.ts';
 import { isOfCluster } from '../../../../src/ui/pictures/scene/scene.ts';
@@ -108,6 +108,33 @@ test('while the learner builds, what is missing is a dashed place and no fault',
   expect(await scene(learning('deployment/web', 'probes', 'pvc/data'))).toMatchObject({
     askedDetails: ['probe', 'file', 'mount'],
   });
+});
+
+test('a visitor stands in its own namespace or before the frame, and leads to the listed Service that it has called last', async () => {
+  const { line, run, scene, type } = await openCluster();
+  await run(...tier('web'), 'kubectl create namespace shop', ...tier('web', '-n shop'), client);
+  expect(await line(lessonOf(['pod/client', 'service/shop/web']))).toBe('client → shop{(web)[web 1/1]}');
+  const both = lessonOf(['pod/client', 'service/web', 'service/shop/web']);
+  const called = async (name: string) => {
+    await type(`kubectl exec client -- wget -qO- ${name}`);
+    const drawn = await scene(both);
+    return isOfCluster(drawn) && drawn.links.flatMap(({ from, to }) => (from === 'pod/default/client' ? to : []));
+  };
+  expect(await called('web.shop')).toEqual(['service/shop/web']);
+  expect(await line(both)).toBe('default{client → (web)[web 1/1]} | shop{(web)[web 1/1]}');
+  expect(await called('web')).toEqual(['service/default/web']);
+});
+
+test('two visitors keep their results, before the place of a policy that the learner has yet to create', async () => {
+  const { line, run, scene, type } = await openCluster();
+  await run(...tier('web'), client, client.replace('client', 'guest'));
+  const lesson = lessonOf(['pod/client', 'service/web', 'pod/guest', 'netpol/shut', 'service/web'], [], {
+    mode: 'learn',
+  });
+  await type('kubectl exec client -- wget -qO- web', 'kubectl exec guest -- wget -qO- web');
+  expect(await line(lesson)).toBe('client → guest → (web)#shut[web 1/1]');
+  const drawn = await scene(lesson);
+  expect(isOfCluster(drawn) && visitorsOf(drawn).map(({ word }) => word)).toEqual(['200 OK', '200 OK']);
 });
 
 test('a lesson adds what the learner has touched, in the order of the first touch, unless the cause is secret', async () => {

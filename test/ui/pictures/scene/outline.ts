@@ -19,7 +19,10 @@ export function outlineOf(scene: Scene): string {
 
 const nameOf = ({ isMissing, name }: Thing) => `${name}${isMissing ? '?' : ''}`;
 
-function outlineOfGroup({ entrance, frame, tiers, visitors }: Group): string {
+function outlineOfGroup(group: Group): string {
+  const { entrance, frame, hasGuests, tiers, visitors } = group;
+  if (hasGuests)
+    return [...visitors.map(nameOf), outlineOfGroup({ ...group, hasGuests: false, visitors: [] })].join(' → ');
   const stops = [...visitors.map(nameOf), ...entrance.map((each) => `(${nameOf(each)})`), ...tiers.map(outlineOfTier)];
   return frame ? `${nameOf(frame)}{${stops.join(' → ')}}` : stops.join(' → ');
 }

@@ -68,6 +68,7 @@ function walled(wall: Thing, core: Block, pen: Pen): Block {
   const inside = stacked([core, lines(doors)]);
   const top = form.hasBus ? 1 : 0;
   const { style } = edgeOf(wall, scene, 'plain');
+  const [side, line] = wall.isMissing ? ['┆', '╌'] : ['║', '═'];
   return keyed(wall.key, {
     width: Math.max(inside.width + 4, widthInEdge(label)),
     widest: widestOf(inside) + 4,
@@ -76,9 +77,9 @@ function walled(wall: Thing, core: Block, pen: Pen): Block {
       const { width, x, y } = area;
       const bottom = y + inside.height + top;
       for (let row = y; row < bottom; row++)
-        for (const column of [x, x + width - 1]) sheet.put(column, row, '║', style);
-      if (form.hasBus) sheet.phrase(x, y, [span(`╔${'═'.repeat(width - 2)}╗`, style)]);
-      sheet.phrase(x, bottom, [span(`╚${'═'.repeat(width - 2)}╝`, style)]);
+        for (const column of [x, x + width - 1]) sheet.put(column, row, side, style);
+      if (form.hasBus) sheet.phrase(x, y, [span(`╔${line.repeat(width - 2)}╗`, style)]);
+      sheet.phrase(x, bottom, [span(`╚${line.repeat(width - 2)}╝`, style)]);
       writeInEdge(sheet, { ...area, y: bottom }, label);
       inside.draw(sheet, { x: x + 2, y: y + top, width: width - 4, height: inside.height });
     },

@@ -93,7 +93,8 @@ function savingsOf({ groups }: ByOwnerScene, { called, hasPodUses, nested }: Out
     when(hasTraffic || some(({ wall }) => wall !== undefined), [{ hasBus: false }, 3]),
     when(
       groups.some(({ frame }) => frame),
-      [{ hasFrames: false }, 8],
+      // Frames that stand side by side are the subject, and so is one that is called from outside.
+      [{ hasFrames: false }, groups.filter(({ frame }) => frame).length === 2 || groups[0]?.hasGuests ? 24 : 8],
     ),
     when(hasPath, [{ hasLanes: false }, 7]),
     when(hasPath, [{ wraps: true }, 20]),

@@ -2,6 +2,7 @@
 import type { Thing } from '../../../pictures/facts/thing.ts';
 import type { Group, Tier } from '../../../pictures/scene/cluster-scene.ts';
 import { type Block, boxed, keyed, largest, lines, stacked, total } from '../parts/block.ts';
+import { controlsOn } from '../parts/controls.ts';
 import { detailRows } from '../parts/details.ts';
 import { edgeOf } from '../parts/look.ts';
 import { asManyAsFit, span } from '../parts/phrase.ts';
@@ -9,13 +10,14 @@ import { headingOf } from '../parts/things.ts';
 import { partWordsIn } from '../parts/words.ts';
 import type { Pen } from './pen.ts';
 import { gapOf, shelfOf } from './shelf.ts';
-import { entranceStation, type Station, stackedLead, visitorsStation } from './station.ts';
+import { entranceStation, entriesAtPills, type Station, stackedLead, visitorsStation } from './station.ts';
 import { headHeightOf, tierStation } from './tier.ts';
 
 /** @returns undefined as soon as it is clear that the group does not fit */
 export function groupBlock(group: Group, pen: Pen, height: number): Block | undefined {
   const { frame, tiers, visitors } = group;
   const { form } = pen;
+  if (group.hasGuests && form.hasFrames) return withGuests(group, pen, height);
   const width = pen.width - (frame && form.hasFrames ? 4 : 0);
   const lead = leadOf(group, pen);
   const shelves: Block[] = [];
@@ -30,6 +32,17 @@ export function groupBlock(group: Group, pen: Pen, height: number): Block | unde
   } while (rest.length > 0);
   const inside = stacked(shelves, Number(form.isAiry));
   return frame ? framed(frame, inside, pen) : inside;
+}
+
+/** The visitors stand before the frame. Their wire enters it at its first thing. */
+function withGuests(group: Group, pen: Pen, height: number): Block | undefined {
+  const { entrance, tiers, visitors } = group;
+  const guests = visitorsStation(visitors, { ...pen, form: { ...pen.form, lead: 'column' } });
+  const block = groupBlock({ ...group, visitors: [], hasGuests: false }, pen, height);
+  if (!block) return undefined;
+  const targets = (entrance.length > 0 ? entrance.slice(0, 1) : (tiers[0]?.services ?? [])).map(({ key }) => key);
+  const frame: Station = { block, callers: [], targets, exit: guests.exit, entries: entriesAtPills };
+  return shelfOf([{ ...guests, block: stacked([lines([[]]), guests.block]) }, frame], pen, 0, false);
 }
 
 function leadOf({ entrance, visitors }: Group, pen: Pen): Station[] {
@@ -77,5 +90,8 @@ function framed(frame: Thing, content: Block, pen: Pen): Block {
       stacked([lines([asManyAsFit([title, ...details], Math.max(inside.width, pen.width / 2))]), inside]),
     );
   const label = asManyAsFit(details, pen.width - 4);
-  return keyed(frame.key, boxed({ edge: edgeOf(frame, pen.scene), title, label, inside }));
+  return keyed(
+    frame.key,
+    boxed({ edge: edgeOf(frame, pen.scene), title, corner: controlsOn(frame, pen), label, inside }),
+  );
 }

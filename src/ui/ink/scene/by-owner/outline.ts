@@ -19,6 +19,8 @@ export interface Outline {
   readonly leaving: ReadonlyMap<string, readonly Link[]>;
   /** A source or a chain is linked to single pods that share a box or a tier. */
   readonly hasPodUses: boolean;
+  /** A route is the way into a few tiers. It often has the name of its Service, so only their kinds tell them apart. */
+  readonly needsKinds: boolean;
   readonly names: ReadonlyMap<string, string>;
 }
 
@@ -40,6 +42,8 @@ export function outlineOf(scene: ByOwnerScene): Outline {
     called: new Set(traffic.map(({ to }) => to)),
     leaving,
     hasPodUses: scene.links.some(({ from, kind, to }) => kind === 'use' && (pods.has(from) || pods.has(to))),
+    needsKinds:
+      tiers.length <= 2 && scene.groups.some(({ entrance }) => entrance.some(({ shape }) => shape === 'route')),
     names: new Map(thingsOf(scene).map(({ key, name }) => [key, name])),
   };
 }

@@ -92,13 +92,14 @@ function callsOf(stations: readonly Station[], { form, outline }: Pen) {
 /** `─▸ api, ╌✗ db`. Without the comma, one callee would seem to call the next. */
 export function calleesOf(links: readonly Link[], { outline, scene }: Pick<Pen, 'outline' | 'scene'>): Phrase[] {
   return [...new Set(links.map(({ to }) => to))].map((key, index, all) => {
-    const arrow = arrowOf(
-      links.filter(({ to }) => to === key),
-      scene,
-    );
+    const own = links.filter(({ to }) => to === key);
+    const [kind, namespace] = key.split('/');
+    // A Service in another namespace is called by its longer name.
+    const isAbroad = kind === 'service' && own.some(({ from }) => (from.split('/')[1] ?? namespace) !== namespace);
+    const name = `${outline.names.get(key) ?? ''}${isAbroad ? `.${namespace}` : ''}`;
     return separated([
-      arrow,
-      [span(shortened(outline.names.get(key) ?? '', longestCallee) + (index < all.length - 1 ? ',' : ''))],
+      arrowOf(own, scene),
+      [span(shortened(name, longestCallee) + (index < all.length - 1 ? ',' : ''))],
     ]);
   });
 }

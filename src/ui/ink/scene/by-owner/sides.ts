@@ -1,11 +1,11 @@
 /** What the pods of a tier use: sources on their left and chains on their right, or both below them. */
 
-import type { Link, Thing } from '../../../pictures/facts/thing.ts';
+import { type Link, type Thing, unrevealed } from '../../../pictures/facts/thing.ts';
 import type { Tier } from '../../../pictures/scene/cluster-scene.ts';
 import type { Point } from '../../canvas.ts';
 import { type Block, keyed, largest, lines, stacked, total } from '../parts/block.ts';
 import { detailRows } from '../parts/details.ts';
-import type { Brush } from '../parts/look.ts';
+import { type Brush, stateOf } from '../parts/look.ts';
 import { isEmpty, type Phrase, separated, span, twoSpaces, widthOf } from '../parts/phrase.ts';
 import type { Area, Sheet } from '../parts/sheet.ts';
 import { cardOf, isRound, kindOf, pillOf, type ThingForm } from '../parts/things.ts';
@@ -28,10 +28,14 @@ function sideOf(thing: Thing, pen: Pen): Block {
   const details = detailRows(thing, pen, widestDetail);
   const isStack = pen.form.sides === 'stacks';
   if (!isRound(thing) && details.length > 0) return cardOf(thing, pen, { ...form, isBrief: isStack && form.isBrief });
-  const pill = pillOf(thing, pen, { ...form, isBrief: isStack || form.isBrief });
+  // What a user asks for is too long for its pill.
+  const request = thing.shape === 'user' && thing.word !== '' ? [requestOf(thing)] : [];
+  const shown: Thing = request.length > 0 ? { ...thing, ...unrevealed } : thing;
+  const pill = pillOf(shown, pen, { ...form, isBrief: isStack || form.isBrief });
   const block = lines([
     isStack ? [span(kindOf(thing), 'dim')] : [],
     pill,
+    ...request,
     ...details.map((row) => [twoSpaces, ...row]),
   ]);
   return {
@@ -41,6 +45,10 @@ function sideOf(thing: Thing, pen: Pen): Block {
       sheet.areas.set(thing.key, { ...area, width: widthOf(pill), height: block.height });
     },
   };
+}
+
+function requestOf(user: Thing): Phrase {
+  return user.health === 'good' ? [span(`✓ ${user.word}`, 'good')] : stateOf(user);
 }
 
 export function sourcesOf(tier: Tier, pen: Pen): Block {

@@ -78,10 +78,18 @@ function visitorBlock(visitor: Visitor, pen: Pen): Block {
   };
 }
 
+/** The pill of a Service, or of a thing of the entrance. */
+export function stopOf(thing: Thing, pen: Pen): Phrase {
+  return pillOf(thing, pen, {
+    isBrief: pen.form.isBrief,
+    hasKind: pen.outline.needsKinds && pen.level.pods === 'names',
+  });
+}
+
 export function entranceStation(thing: Thing, pen: Pen): Station {
   const { isBrief, lead } = pen.form;
   const block = once(pen, thing, [lead, isBrief], () => {
-    const [pill, details] = [pillOf(thing, pen, pen.form), detailRows(thing, pen)];
+    const [pill, details] = [stopOf(thing, pen), detailRows(thing, pen)];
     if (lead === 'inline') return keyed(thing.key, lines([separated([pill, ...details])]));
     return headed(
       thing.key,
@@ -97,7 +105,7 @@ export function stackedLead(visitors: readonly Visitor[], entrance: readonly Thi
   const keys = [...visitors, ...entrance].map(({ key }) => key);
   const steps = entrance.map((thing) => {
     const arrow = arrowOf(linksBetween(pen.scene.links, keys, [thing.key]), pen.scene);
-    return headed(thing.key, separated([arrow, pillOf(thing, pen, pen.form)]), detailRows(thing, pen));
+    return headed(thing.key, separated([arrow, stopOf(thing, pen)]), detailRows(thing, pen));
   });
   const block = stacked([visitorsStation(visitors, pen).block, ...steps]);
   return { block, callers: keys, targets: [], exit: exitOf, entries: () => [] };

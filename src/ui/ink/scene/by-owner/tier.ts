@@ -5,13 +5,12 @@ import { type Block, largest, noBlock, stacked, widestOf } from '../parts/block.
 import { detailRows } from '../parts/details.ts';
 import { separated, twoSpaces, widthOf } from '../parts/phrase.ts';
 import type { Area } from '../parts/sheet.ts';
-import { pillOf } from '../parts/things.ts';
 import { coreOf, holdsBus, isCalled } from './core.ts';
 import { dropsOf, stemOffset, wireServices } from './drops.ts';
 import { keysOfCore } from './members.ts';
 import { once, type Pen } from './pen.ts';
 import { chainsOf, sideGap, sidesBelow, sourcesOf, wireSides } from './sides.ts';
-import { entriesAtPills, type Station } from './station.ts';
+import { entriesAtPills, type Station, stopOf } from './station.ts';
 
 export interface TierPlace {
   /** The cells at the start of its first row that the visitor and the entrance take. */
@@ -87,7 +86,7 @@ export function tierStation(tier: Tier, pen: Pen, { headHeight, indent }: TierPl
 /** `( Service menu ) picks app=menu`, one below the other. The pills are equally wide, and leave room for their common wire if there are several. */
 function servicesOf(tier: Tier, pen: Pen): Block {
   return once(pen, tier, ['services', pen.form.isBrief], () => {
-    const pills = tier.services.map((service) => pillOf(service, pen, pen.form));
+    const pills = tier.services.map((service) => stopOf(service, pen));
     const pillWidth = largest(pills.map(widthOf)) + (pills.length > 1 ? 3 : 0);
     return stacked(
       tier.services.map((service, index): Block => {

@@ -63,7 +63,7 @@ function signOf(detail: Detail, brush: Brush): Phrase {
   if (isPicked(detail, brush)) return [span('✓', 'accent')];
   if (health === undefined) return [];
   if (hasTrouble(detail)) return [span(glyphs[health], stateStyles[health])];
-  return kind === 'probe' && health === 'good' ? [span('✓', 'good')] : [];
+  return (kind === 'probe' || kind === 'rule') && health === 'good' ? [span('✓', 'good')] : [];
 }
 
 /** @returns the detail without its sign and its word, the longest form first */

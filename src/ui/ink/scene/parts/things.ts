@@ -29,20 +29,27 @@ export function kindOf({ kind }: Thing): string {
 export interface ThingForm {
   /** Leaves out its kind, and the word of a state that is no trouble. */
   readonly isBrief?: boolean | undefined;
+  /** Keeps its kind although it is brief. */
+  readonly hasKind?: boolean | undefined;
   /** Of a detail. */
   readonly widest?: number | undefined;
 }
 
 /** `ConfigMap today` */
-export function titleOf(thing: Thing, { scene }: Brush, { isBrief }: ThingForm = {}, isFramed = false): Phrase {
-  const kind = isBrief ? '' : kindOf(thing);
+export function titleOf(
+  thing: Thing,
+  { scene }: Brush,
+  { hasKind, isBrief }: ThingForm = {},
+  isFramed = false,
+): Phrase {
+  const kind = isBrief && !hasKind ? '' : kindOf(thing);
   return separated([[span(kind, 'dim')], nameOf(thing, scene, { isFramed })]);
 }
 
-/** The mark of a cause or a repair, and else the thing's state. */
+/** The mark of a cause or a repair, and else the thing's state. A release keeps its revision. */
 export function statusOf(thing: Thing, { scene }: Brush, { isBrief }: ThingForm = {}): Phrase {
   const mark = markOf(thing, scene);
-  if (!isEmpty(mark)) return mark;
+  if (!isEmpty(mark)) return thing.shape === 'release' ? separated([mark, stateOf(thing)]) : mark;
   return stateOf(isBrief && !isTrouble(thing) ? { ...thing, word: '' } : thing);
 }
 

@@ -1,8 +1,10 @@
 /** The visitor: its name, the strip of its latest requests, and the answer that it got. */
 import { STRIP_SIGNS } from '../../../../lessons/texts/strip-block.ts';
 import { isTrouble, type Visit, type Visitor } from '../../../pictures/facts/thing.ts';
+import { levelOfVisitors } from '../../../pictures/scene/levels.ts';
 import { type Block, boxed, keyed, lines } from './block.ts';
 import { controlsOn } from './controls.ts';
+import { detailRows } from './details.ts';
 import { type Brush, edgeOf, markOf, nameOf, stateOf, styleOfRevision } from './look.ts';
 import { firstThatFits, isEmpty, type Phrase, padded, type Span, separated, span } from './phrase.ts';
 
@@ -42,8 +44,10 @@ function itself(visitor: Visitor): Visitor {
   return { ...visitor, health: 'good' };
 }
 
-export function visitorName(visitor: Visitor, { scene }: Brush, isFramed = false): Phrase {
-  return separated([nameOf(itself(visitor), scene, { isFramed }), markOf(visitor, scene)]);
+export function visitorName(visitor: Visitor, brush: Brush, isFramed = false): Phrase {
+  const { level, scene } = brush;
+  const labels = detailRows(visitor, { ...brush, level: levelOfVisitors(level, scene) });
+  return separated([nameOf(itself(visitor), scene, { isFramed }), markOf(visitor, scene), ...labels]);
 }
 
 /** `visitor 111121 "Menu 2.0"` */

@@ -6,7 +6,7 @@ import type { World } from '../../../../sim/cluster/world.ts';
 import { managedFieldsOf } from '../../../../sim/k8s/api/managed-fields/ledger.ts';
 import type { RbacSubject, RoleBindingObject } from '../../../../sim/k8s/api/types.ts';
 import { all, named, targetOf } from '../../subject/objects.ts';
-import type { Subject } from '../../subject/subject.ts';
+import { commandOfStep, type Subject } from '../../subject/subject.ts';
 import { isOfSystem } from '../../subject/workloads.ts';
 import { broken, type Detail, emptyPlace, good, type Link, type State, type Thing, unrevealed } from '../thing.ts';
 import { excerptOf } from './excerpt.ts';
@@ -14,7 +14,12 @@ import { objectThingOf } from './object-of.ts';
 import { absenceOf, isBuilding, neutral } from './status.ts';
 import { objectWordsIn } from './words.ts';
 
-type Question = Omit<PredicateOf<'canI'>, 'kind'>;
+interface Question extends Omit<PredicateOf<'canI'>, 'kind'> {
+  /** Of one object. */
+  readonly name?: string;
+  /** The last command has really asked it. */
+  readonly isTyped?: boolean;
+}
 
 interface Chain {
   readonly things: readonly Thing[];
@@ -56,13 +61,15 @@ function chainsOf(subject: Subject): Chain[] {
   if (subject.focus) {
     const questions = questionsOf(subject);
     const users = [...new Set(questions.map(({ as }) => as))];
-    return users.map((user) =>
-      chainOfUser(
-        subject,
-        user,
-        questions.filter(({ as }) => as === user),
-      ),
-    );
+    const typed = subject.focus.isSecret ? undefined : commandOfStep(subject)?.access;
+    const askedBy = (user: string): Question[] => {
+      const own = questions.filter(({ as }) => as === user);
+      if (typed?.as !== user) return own;
+      // A goal may want this very request to be refused.
+      const same = own.find(({ resource, verb }) => verb === typed.verb && resource === typed.resource);
+      return [{ ...typed, allowed: same?.namespace === typed.namespace ? same.allowed : true, isTyped: true }];
+    };
+    return users.map((user) => chainOfUser(subject, user, askedBy(user)));
   }
   return ownBindingsIn(subject.world).map((binding) => {
     const { role, users } = endsOfBinding(binding);
@@ -109,23 +116,12 @@ function chainOfUser(subject: Subject, name: string, questions: readonly Questio
   const word = request === '' ? state.word : `${request}: ${state.word}`;
   const details = answers.flatMap((each) => (each === answer || each.row.name === '' ? [] : each.row));
   const user: Thing = { ...objectThingOf(subject, key), health: state.health, word, details };
-  const unnamed = (shape: 'binding' | 'role', title: string): Thing => ({
-    key: `${title.toLowerCase()}/default/(${account ?? name})`,
-    shape,
-    kind: '',
-    name: title,
-    details: [],
-    ...unrevealed,
-  });
-  if (focus?.isSecret) return { things: [user, unnamed('binding', 'RBAC')], links: [] };
+  if (focus?.isSecret) return { things: [user, unnamed('binding', 'RBAC', account ?? name)], links: [] };
   const isRefused = state.health === 'broken' && !allows;
-  const endingAt = (from: Thing, to: Thing): Link[] =>
-    isRefused ? [{ kind: 'use', from: from.key, to: to.key, ...broken('') }] : [];
   if (!binding) {
-    const place = unnamed('binding', 'RoleBinding');
-    const missing = { ...place, ...(question.allowed ? absenceOf(subject, place.key) : emptyPlace(words.missing)) };
-    const role = isBuilding(subject) ? [{ ...unnamed('role', 'Role'), ...emptyPlace('') }] : [];
-    return { things: [user, missing, ...role], links: endingAt(user, missing) };
+    const missing = placesFor(subject, question, account ?? name, home ?? 'default');
+    const end: Link = { kind: 'use', from: key, to: missing[0].key, ...broken('') };
+    return { things: [user, ...missing], links: isRefused ? [end] : [] };
   }
   const bound = objectThingOf(subject, targetOf(binding));
   const role = objectThingOf(subject, endsOfBinding(binding).role);
@@ -138,6 +134,31 @@ function chainOfUser(subject: Subject, name: string, questions: readonly Questio
   };
 }
 
+function unnamed(shape: 'binding' | 'role', title: string, user: string): Thing {
+  return { key: `${title.toLowerCase()}/default/(${user})`, shape, kind: '', name: title, details: [], ...unrevealed };
+}
+
+/**
+ * The place of the binding that a user lacks. While the learner builds the chain, its role follows, which may exist already.
+ * @param home  the user's namespace
+ */
+function placesFor(subject: Subject, question: Question, user: string, home: string): [Thing, ...Thing[]] {
+  const { allowed, isTyped, namespace } = question;
+  const words = objectWordsIn[subject.language];
+  if (isTyped && !namespace)
+    return [{ ...unnamed('binding', 'ClusterRoleBinding', user), ...emptyPlace(words.missing) }];
+  const place = unnamed('binding', 'RoleBinding', user);
+  if (isTyped && namespace && namespace !== home)
+    return [{ ...place, ...emptyPlace(words.noneIn(excerptOf(namespace))) }];
+  const missing = { ...place, ...(allowed ? absenceOf(subject, place.key) : emptyPlace(words.missing)) };
+  if (!isBuilding(subject)) return [missing];
+  const role = all(subject.world, 'Role', namespace).find(({ rules }) => rulesAllow(rules ?? [], requestOf(question)));
+  return [
+    missing,
+    role ? objectThingOf(subject, targetOf(role)) : { ...unnamed('role', 'Role', user), ...emptyPlace('') },
+  ];
+}
+
 function answerTo(subject: Subject, question: Question) {
   const { focus, language, world } = subject;
   const held = bindingsOf(world, question);
@@ -147,10 +168,13 @@ function answerTo(subject: Subject, question: Question) {
     allows = false,
   } = held.find((each) => each.allows) ?? held.find((each) => each.isOwn) ?? {};
   const word = allows ? objectWordsIn[language].allowed : 'Forbidden';
-  const state: State = (allows === question.allowed ? good : isBuilding(subject) && !binding ? neutral : broken)(word);
+  const isToCome = isBuilding(subject) && !binding && !question.isTyped;
+  const state: State = (allows === question.allowed ? good : isToCome ? neutral : broken)(word);
   // That a request needs a subresource, such as `pods/log`, is often the answer.
   const isHidden = focus?.isSecret === true && question.resource.includes('/');
-  const [name, value] = isHidden ? ['', ''] : [question.verb, excerptOf(question.resource.replace(/\..*/, ''))];
+  const [name, value] = isHidden
+    ? ['', '']
+    : [excerptOf(question.verb), excerptOf(question.resource.replace(/\..*/, ''))];
   const row: Detail = {
     kind: 'rule',
     name,
@@ -161,16 +185,21 @@ function answerTo(subject: Subject, question: Question) {
   return { allows, binding, isOwn, question, row, state };
 }
 
+function requestOf({ name = '', namespace, resource: asked, verb }: Question) {
+  const [path = '', ...group] = asked.split('.');
+  const [resource = '', subresource = ''] = path.split('/');
+  return { verb, resource, subresource, namespace, name, group: group.join('.') };
+}
+
 /** The bindings that apply to the user, each with whether its role allows the request. */
-function bindingsOf(world: World, { as: user, namespace, resource: asked, verb }: Question) {
+function bindingsOf(world: World, question: Question) {
+  const { as: user, namespace } = question;
   const [, home, account] = /^system:serviceaccount:([^:]+):(.+)$/.exec(user) ?? [];
   const groups = [
     'system:authenticated',
     ...(account ? ['system:serviceaccounts', `system:serviceaccounts:${home}`] : []),
   ];
-  const [path = '', ...group] = asked.split('.');
-  const [resource = '', subresource = ''] = path.split('/');
-  const request = { verb, resource, subresource, namespace, group: group.join('.') };
+  const request = requestOf(question);
   const isUser = (subject: RbacSubject, { metadata }: RoleBindingObject) =>
     subject.kind === 'ServiceAccount'
       ? subject.name === account && (subject.namespace ?? metadata.namespace) === home

@@ -17,7 +17,7 @@ export function releaseThingOf(subject: Subject, target: string): Thing {
     .flatMap(({ metadata: { labels } }) => (labels?.['owner'] === 'helm' && labels['name'] === name ? [labels] : []))
     .map(({ status = '', version = '' }) => ({ status: excerptOf(status), version }))
     .sort((a, b) => Number(b.version) - Number(a.version));
-  const names = { key: target, shape: 'release', kind: 'Release', name } as const;
+  const names = { key: target, shape: 'release', kind: 'Helm release', name } as const;
   const [last] = revisions;
   if (!last) return { ...names, ...absenceOf(subject, target), details: [] };
   const { status, version } = last;

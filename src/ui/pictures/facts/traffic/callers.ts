@@ -70,7 +70,14 @@ function callerOf(subject: Subject, sender: Sender): Caller {
 
 /** A strip that ends otherwise than the result would contradict it. */
 function stripOfCommands(subject: Subject, { from, requests }: Sender, { isWell }: Result): Strip {
-  const strip = requests.length > 0 ? stripByRequest(subject, from, lastChangeUs(subject, false)) : noStrip;
+  const strip =
+    requests.length > 0
+      ? stripByRequest(
+          subject,
+          from,
+          lastChangeUs(subject, () => false),
+        )
+      : noStrip;
   return (strip.visits.at(-1)?.outcome === 'answered') === isWell ? strip : noStrip;
 }
 

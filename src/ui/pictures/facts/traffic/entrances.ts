@@ -7,7 +7,7 @@ import type { World } from '../../../../sim/cluster/world.ts';
 import type { KubeObject, Service } from '../../../../sim/k8s/api/types.ts';
 import { joinHostPort } from '../../../../sim/lib/address.ts';
 import { neutraliseLine } from '../../../words/line.ts';
-import { textAt, textsAt, valuesAt } from '../../subject/objects.ts';
+import { targetOf, textAt, textsAt, valuesAt } from '../../subject/objects.ts';
 import { serviceNamed } from '../../subject/services.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { objectThingOf } from '../objects/object-of.ts';
@@ -15,7 +15,7 @@ import { secondsSince } from '../pods/ages.ts';
 import { broken, type Detail, good, type State, type Thing, unrevealed, warning, working } from '../thing.ts';
 import type { Caller } from './callers.ts';
 import { nameThingOf } from './names.ts';
-import { isName, isService, type RouteRule, rulesOf, serviceAt } from './routes.ts';
+import { isName, isService, partsOfUrl, type RouteRule, rulesOf, serviceAt } from './routes.ts';
 import { endpointsOf, podsPickedBy } from './services.ts';
 import { followsApi, type Wiring, wiringOf } from './wires.ts';
 import { type TrafficWords, trafficWords } from './words.ts';
@@ -46,7 +46,11 @@ export function entranceThingOf(subject: Subject, entry: string, callers: readon
   if (focus?.isSecret) return { ...thing, ...(printed ?? unrevealed) };
   const service = serviceNamed(world, target);
   if (!service)
-    return { ...thing, ...(printed ?? stateOfRoute(subject, object)), details: detailsOfRoute(subject, object) };
+    return {
+      ...thing,
+      ...(printed ?? stateOfRoute(subject, object)),
+      details: detailsOfRoute(subject, object, callers),
+    };
   const state = stateOfService(subject, service, wiringOf(world, target, callers));
   return { ...thing, ...(state.health === 'broken' ? state : (printed ?? state)), details: detailsOfService(service) };
 }
@@ -146,12 +150,21 @@ function stateOfRoute({ language, world }: Subject, route: KubeObject): State {
   return fault === undefined ? good('') : (isNew(world, route) ? working : warning)(fault);
 }
 
-function detailsOfRoute({ language, world }: Subject, route: KubeObject): Detail[] {
-  const rules = rulesOf(route).map((rule): Detail => {
+/** Among several rules, the one that a visitor's last request has matched is well. */
+function detailsOfRoute({ language, world }: Subject, route: KubeObject, callers: readonly Caller[]): Detail[] {
+  const all = rulesOf(route);
+  const matches = (rule: RouteRule, { requests, visitor, way }: Caller) =>
+    visitor.health === 'good' &&
+    requests.at(-1)?.route?.path === rule.path &&
+    ['', partsOfUrl(visitor.request).host].includes(rule.host) &&
+    [targetOf(route), rule.service].every((stop) => way.includes(stop));
+  const rules = all.map((rule): Detail => {
     const name = neutraliseLine(`${rule.host}${rule.path}` || '*');
     const fault = faultOfRule(world, rule, trafficWords[language]);
     const word = fault ?? (rule.share < 1 ? `${Math.round(rule.share * 100)}%` : undefined);
-    return { kind: 'rule', name, value: shortName(rule.service), word, health: fault ? 'broken' : undefined };
+    const isTaken = all.length > 1 && callers.some((caller) => matches(rule, caller));
+    const health = fault ? 'broken' : isTaken ? 'good' : undefined;
+    return { kind: 'rule', name, value: shortName(rule.service), word, health };
   });
   const addresses = [...textsAt(route, 'status.loadBalancer.ingress.ip'), ...textsAt(route, 'status.addresses.value')];
   return [

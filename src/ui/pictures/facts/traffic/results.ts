@@ -18,6 +18,8 @@ import {
   lossOf,
   type Outcome,
   outcomeOf,
+  recentWays,
+  senderOf,
   shownUs,
   textOfOutcome,
 } from './requests.ts';
@@ -53,18 +55,24 @@ export function resultOf(subject: Subject, sender: Sender, isLoggedWell: boolean
   if (!real || !ofGoal) return real ?? ofGoal;
   // A real request also tells its page and where it ended, but it may have failed for another reason.
   const isAlike = real.isWell === ofGoal.isWell && (real.code === ofGoal.code || sender.client !== undefined);
+  // A goal that is met says nothing about a request for another URL.
+  if (ofGoal.isWell && sender.client === undefined && real.request !== ofGoal.request) return real;
   // The visitors of an incident also read the page, so they may be unserved although the goal's request is answered.
   return isAlike || (sender.client === 'laptop' && !real.isWell) ? real : ofGoal;
 }
 
 /**
  * When the user has last changed the cluster, or the step has begun. It looks back only as far as requests are shown.
- * @param countsExec  a command in a container may change anything, but it is also how the user sends a request
+ * @param countsExec  for the target of a pod. A command in a container may change anything, but it is also how the user sends a request
  */
-export function lastChangeUs({ focus, world }: Subject, countsExec: boolean): number {
+export function lastChangeUs({ focus, world }: Subject, countsExec: (pod: string) => boolean): number {
+  const counts = (path: string) => {
+    const [, namespace, name] = /([^/]+)\/pods\/([^/]+)\/exec\b/.exec(path) ?? [];
+    return name === undefined || countsExec(`pod/${namespace}/${name}`);
+  };
   const isOfCluster = (input: Input) =>
     input.type === 'request'
-      ? countsExec || !/\/exec\b/.test(text(input.body, 'path'))
+      ? counts(text(input.body, 'path'))
       : input.type !== 'feed' && text(input, 'host') !== 'laptop';
   const change = world.inputs.findLast(
     ({ at, input, refused }) => at < world.now - shownUs || (!refused && isChange(input) && isOfCluster(input)),
@@ -77,7 +85,11 @@ function isOutlived(subject: Subject, sender: Sender, way: Way): boolean {
   const { world } = subject;
   const endUs = way.endedAt ?? world.now;
   if (!isCommand(way.from) && world.now - endUs < freshUs) return false;
-  if (lastChangeUs(subject, true) > (isCommand(way.from) ? way.at : endUs)) return true;
+  // Two visitors can be compared only if the request of one leaves the result of the other.
+  const isOtherVisitor = (pod: string) =>
+    pod !== sender.from &&
+    recentWays(world).some((each) => senderOf(each) === pod && each.at > way.at && isCommand(each.from));
+  if (lastChangeUs(subject, (pod) => !isOtherVisitor(pod)) > (isCommand(way.from) ? way.at : endUs)) return true;
   const service = sender.way.find(isService);
   const ready = service === undefined ? [] : endpointsOf(world, service).filter(({ isReady }) => isReady);
   if (hasFailed(way)) return ready.some(({ pod }) => pod !== undefined && readySinceUs(world, pod) > way.at);

@@ -44,7 +44,7 @@ export function sendersOf(subject: Subject): Sender[] {
   const logging = client === undefined || client === 'laptop' ? client : fullTarget(`pod/${client}`);
   const named = [...namedSenders(subject), ...sendersOfVariables(subject)].filter(({ from }) => from !== logging);
   const ofLog = logging === undefined ? [] : [{ ...loggingSender(subject, logging), client }];
-  const known = [...ofLog, ...named.map((sender) => withRequests(subject.world, sender))];
+  const known = [...ofLog, ...named.map((sender) => withRequests(subject, sender))];
   const isKnown = ({ from }: Sender) => known.some(({ workload }) => workload === topOwnerOf(subject.world, from));
   const others = focus?.isSecret ? [] : otherSenders(subject).filter((sender) => !isKnown(sender));
   const senders = [...known, ...others];
@@ -119,11 +119,22 @@ function targetsOfEntry({ focus, world }: Subject, entry: string, from: string):
     : [];
 }
 
-function withRequests(world: World, { listed, ...sender }: Named): Sender {
+/** Of several listed Services, its way leads to the one that it has called last in this step. */
+function withRequests({ focus, world }: Subject, { listed, ...sender }: Named): Sender {
   const own = recentWays(world).filter((way) => senderOf(way) === sender.from);
   const isListed = (way: Way) =>
-    (way.port === 0 && listed.at(-1) === 'dns') || touchedBy(world, way).some((target) => listed.includes(target));
-  return { ...sender, requests: alikeTo(own, samplesOf(own).filter(isListed)) };
+    (way.port === 0 && listed.at(-1) === 'dns') ||
+    (way.route !== undefined && way.route.object === undefined && listed.some(isRoute)) ||
+    touchedBy(world, way).some((target) => listed.includes(target));
+  const samples = samplesOf(own).filter(isListed);
+  const hasChoice = sender.url === undefined && new Set(listed.filter(isService)).size > 1 && !focus?.isSecret;
+  const last = hasChoice ? samples.findLast((way) => isCommand(way.from)) : undefined;
+  const taken = last && last.at >= (focus?.stepBeganAtUs ?? 0) ? targetsOfWay(world, last) : [];
+  const isTaken = taken.some(isService) && taken.every((target) => listed.includes(target));
+  if (!isTaken) return { ...sender, requests: alikeTo(own, samples) };
+  const way = [...sender.way.filter(isName), ...taken];
+  const alike = samples.filter((each) => targetsOfWay(world, each).at(-1) === way.at(-1));
+  return { ...sender, way, requests: alikeTo(own, alike) };
 }
 
 /** All its requests count, wherever they end. */

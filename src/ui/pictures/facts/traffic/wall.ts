@@ -61,7 +61,7 @@ function doorsOf(policies: readonly NetworkPolicy[], words: TrafficWords): Detai
     );
     if (own.length > 0 && rules.length === 0)
       return [{ kind: 'rule', name: direction === 'ingress' ? words.nothingIn : words.nothingOut, value: '' }];
-    const word = direction === 'egress' ? words.outgoing : undefined;
+    const word = direction === 'egress' ? words.outgoing : words.incoming;
     const doors = rules.flatMap(({ peers = [], ports = [] }) => {
       const names = peers.length > 0 ? peers.map((peer) => nameOfPeer(peer, words)) : [words.anyone];
       return names.map((name): Detail => ({ kind: 'rule', name, value: ports.map(nameOfPort).join(', '), word }));

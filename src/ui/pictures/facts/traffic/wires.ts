@@ -4,17 +4,19 @@ import { isCut } from '../../../../sim/cluster/observe/network.ts';
 import { ruleTreeOf } from '../../../../sim/cluster/observe/packets/rules.ts';
 import { serviceIndexOf, wantedFor } from '../../../../sim/cluster/observe/packets/services.ts';
 import { processOf } from '../../../../sim/cluster/observe/processes.ts';
+import { isCommand } from '../../../../sim/cluster/observe/requests/ways.ts';
 import { storedObject } from '../../../../sim/cluster/observe/revisions.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { splitHostPort } from '../../../../sim/lib/address.ts';
 import { hostsOf } from '../../subject/hosts.ts';
 import { textAt, valuesAt } from '../../subject/objects.ts';
 import { podsOfEntry } from '../../subject/workloads.ts';
+import { isTrouble } from '../thing.ts';
 import type { Caller } from './callers.ts';
 import { type Endpoint, endpointsOf, readySinceUs } from './services.ts';
 
 export interface Wiring {
-  /** The first caller of the Service. */
+  /** Of the callers that show the result of a command, the latest. Otherwise the first caller of the Service. */
   readonly caller: Caller | undefined;
   /** The addresses that get its requests. */
   readonly wires: readonly Wire[];
@@ -37,7 +39,9 @@ const settlingUs = 2_000_000;
 
 export function wiringOf(world: World, target: string, callers: readonly Caller[]): Wiring {
   const { state } = world.kernel;
-  const caller = callers.find(({ way }) => way.includes(target));
+  const typedAt = ({ requests, visitor }: Caller) =>
+    isTrouble(visitor) || visitor.answer !== '' ? (requests.findLast(({ from }) => isCommand(from))?.at ?? 0) : 0;
+  const [caller] = callers.filter(({ way }) => way.includes(target)).sort((a, b) => typedAt(b) - typedAt(a));
   const endpoints = endpointsOf(world, target);
   const attempts =
     caller && caller.node !== '' && endpoints.length <= mostFollowed ? attemptsOf(world, target, caller) : [];

@@ -11,7 +11,8 @@ import { parseSelector, type Selector } from '../../../../sim/k8s/api/selector.t
 import type { ReplyChunk } from '../../../../sim/k8s/kubectl/connection.ts';
 import { at, has, integer, list, nameOf, namespaceOf, text } from '../../../../sim/lib/fields.ts';
 import { hostsOf } from '../../mechanism/change.ts';
-import type { LastCommand, Mark, PodCall, Selection } from '../../subject/last-command.ts';
+import type { Access, LastCommand, Mark, PodCall, Selection } from '../../subject/last-command.ts';
+import { accessAskedBy } from './access-asked.ts';
 
 interface ApiRequest extends ResourcePath {
   /** In the singular. */
@@ -36,6 +37,7 @@ export class Footprint implements LastCommand {
   readonly changed = new Map<string, Mark>();
   selection: Selection | undefined;
   call: PodCall | undefined;
+  access: Access | undefined;
   /** The pod that the terminal is in, or was in last. */
   terminal: ApiRequest | undefined;
   readonly #world: World;
@@ -91,6 +93,7 @@ export class Footprint implements LastCommand {
     const atUs = this.#world.now;
     const response = 'end' in answer && answer.end.ok ? answer.end.body : undefined;
     const status = 'item' in answer ? 200 : integer(response, 'status');
+    if (!this.access || status === 403) this.access = accessAskedBy(body) ?? this.access;
     const isAnswered = status >= 200 && status < 300;
     const verb = onPod.get(request.subresource);
     if (verb !== undefined) {

@@ -1,5 +1,6 @@
 /** Arranges the chosen things by their owners. `wanted.ts`, `tiers.ts` and `groups.ts` make a plan of targets, which is then filled with things. */
 
+import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import { accessOf } from '../../facts/objects/access.ts';
 import { objectThingOf } from '../../facts/objects/object-of.ts';
 import { linksOfUse } from '../../facts/objects/use-links.ts';
@@ -37,14 +38,18 @@ export function byOwnerOf(subject: Subject): ByOwnerScene {
   const pods = outside.map(({ visitor }) => visitor.key).filter((key) => key.startsWith('pod/'));
   const { groups: plans, leftOut } = groupsOf(subject, rest, tiers, pods);
   const traffic = trafficOf(subject, callers, plans.flatMap(targetsOfGroup));
-  const homeOf = ({ way }: Caller) =>
-    plans.find((plan) => targetsOfGroup(plan).some((target) => way.includes(target))) ?? plans[0];
+  const homeOf = ({ from, way }: Caller) =>
+    plans.find((plan) => isInFrame(from, plan)) ??
+    plans.find((plan) => targetsOfGroup(plan).some((target) => way.includes(target))) ??
+    plans[0];
   const filled = plans.map(
     (plan): Group => ({
       frame: plan.frame === undefined ? undefined : objectThingOf(subject, plan.frame),
       visitors: outside
         .filter((caller) => homeOf(caller) === plan)
         .map(({ visitor }) => ({ ...visitor, key: senderKey(visitor.key, twice) })),
+      hasGuests:
+        plan.frame !== undefined && outside.some((each) => homeOf(each) === plan && !isInFrame(each.from, plan)),
       entrance: plan.entrance.map((target) => entranceThingOf(subject, target, callers)),
       tiers: plan.tiers.map((tier) => tierOf(subject, tier, callers, traffic.gone, wanted.isWhole)),
     }),
@@ -68,6 +73,11 @@ export function byOwnerOf(subject: Subject): ByOwnerScene {
 /** A caller is drawn if the entries name it, or if it calls something that is drawn. */
 function isShown({ entries }: Subject, { named, targets }: Wanted, { visitor, way }: Caller): boolean {
   return entries.includes(visitor.key) || named.includes(visitor.key) || way.some((each) => targets.includes(each));
+}
+
+/** @param sender  a machine, or the target of a pod */
+function isInFrame(sender: string, { frame }: GroupPlan): boolean {
+  return sender.includes('/') && frame === `namespace/default/${partsOfTarget(sender).namespace}`;
 }
 
 function targetsOfGroup({ entrance, tiers }: GroupPlan): string[] {

@@ -8,7 +8,7 @@ import { objectWordsIn } from '../../facts/objects/words.ts';
 import { justDeletedPods, oldestFirst } from '../../facts/pods/ages.ts';
 import { ownerThingOf } from '../../facts/pods/owner-of.ts';
 import { podsOf, podThingsOf } from '../../facts/pods/pod-of.ts';
-import { emptyPlace, noPods, type Owner, type Pod } from '../../facts/thing.ts';
+import { emptyPlace, noPods, type Owner, type Pod, type Thing } from '../../facts/thing.ts';
 import type { Caller } from '../../facts/traffic/callers.ts';
 import { entranceThingOf } from '../../facts/traffic/entrances.ts';
 import type { Traffic } from '../../facts/traffic/traffic-of.ts';
@@ -18,6 +18,7 @@ import type { Subject } from '../../subject/subject.ts';
 import { partsOfEntry, podsOfEntry, workloadKindOf, workloadNamed } from '../../subject/workloads.ts';
 import { type Tier, thingsOfTier } from '../cluster-scene.ts';
 import { isLonePod, type TierPlan } from './plan.ts';
+import { isWallToCome } from './tiers.ts';
 
 /** @param hasWall  a policy that picks the pods is drawn, although the plan does not name it */
 export function tierOf(
@@ -28,10 +29,13 @@ export function tierOf(
   hasWall: boolean,
 ): Tier {
   const walls = hasWall || plan.policies.length > 0 ? plan.boxes.slice(0, 4).map((box) => wallOf(subject, box)) : [];
+  const places = plan.policies
+    .filter((policy) => isWallToCome(subject, policy))
+    .map((policy): Thing => ({ ...objectThingOf(subject, policy), shape: 'policy' }));
   const lone = lonePodsOf(subject, plan.boxes.filter(isLonePod));
   const tier: Tier = {
     services: plan.services.map((service) => entranceThingOf(subject, service, callers)),
-    wall: walls.find((wall) => wall !== undefined),
+    wall: walls.find((wall) => wall !== undefined) ?? places[0],
     sources: plan.sources.map((source) => objectThingOf(subject, source)),
     owners: plan.boxes.filter((box) => !isLonePod(box)).map((box) => ownerAt(subject, box)),
     pods: podsOf(lone),

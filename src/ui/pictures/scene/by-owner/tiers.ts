@@ -4,6 +4,7 @@ import type { World } from '../../../../sim/cluster/world.ts';
 import { matchesSelector, selectorOf } from '../../../../sim/k8s/api/selector.ts';
 import { bindingNamed, endsOfBinding } from '../../facts/objects/access.ts';
 import { chainOf, usesOf } from '../../facts/objects/references.ts';
+import { isBuilding } from '../../facts/objects/status.ts';
 import { rivalsBehind } from '../../facts/pods/revisions.ts';
 import { isService } from '../../facts/traffic/routes.ts';
 import { backendsOf } from '../../facts/traffic/services.ts';
@@ -47,7 +48,8 @@ export function tiersOf(subject: Subject, wanted: Wanted, elsewhere: readonly st
     for (const tier of picked) tier.policies.push(target);
     if (picked.length > 0) continue;
     const home = homeOf(subject, wanted, uses, chain) ?? spareTier(tiers, wanted, target);
-    addChain(tiers, home, chain);
+    if (isWallToCome(subject, target) && home.boxes.length > 0) home.policies.push(target);
+    else addChain(tiers, home, chain);
   }
   const brings = (target: string) => wanted.isWhole || (subject.entries.includes('volumes') && !isSource(target));
   for (const [tier, used] of uses) for (const target of used.filter(brings)) addChain(tiers, tier, chainFor(target));
@@ -107,6 +109,11 @@ function isPickedBy({ world }: Subject, target: string, { boxes }: TierPlan): bo
     const sample = workload ? templateOf(workload) : podsOfEntry(world, box)[0];
     return sample && partsOfTarget(box).namespace === namespace && matchesSelector(selector, sample.metadata?.labels);
   });
+}
+
+/** The learner has yet to create this policy. */
+export function isWallToCome(subject: Subject, target: string): boolean {
+  return target.startsWith('networkpolicy/') && isBuilding(subject) && !objectNamed(subject.world.kernel.state, target);
 }
 
 /** The tier that uses the first object of a chain, that the chain leads to, that the object owns, or that the entries name next to it. */

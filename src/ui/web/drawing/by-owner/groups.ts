@@ -3,7 +3,8 @@ import type { Group, Tier } from '../../../pictures/scene/cluster-scene.ts';
 import type { Size } from '../../frame/drawing.ts';
 import { boxPiece, marginOf } from '../shapes/card.ts';
 import type { Context } from '../shapes/context.ts';
-import { flow, loose, nothing, type Piece, space, stack, text } from '../shapes/piece.ts';
+import { flow, loose, nothing, type Piece, row, space, stack, text } from '../shapes/piece.ts';
+import { visitorPiece } from '../shapes/visitor.ts';
 import { drawingWords } from '../shapes/words.ts';
 import { applicationPiece } from './application.ts';
 import { type Form, formsOf, type OwnerContext } from './form.ts';
@@ -76,10 +77,23 @@ function everFewer(groups: readonly Group[]): (readonly Group[])[] {
 function inColumns(context: OwnerContext, groups: readonly Group[], columns: number, most: number): Piece {
   const gap = context.isTight ? 10 : 22;
   const width = Math.floor((most - (columns - 1) * gap) / columns);
-  const pieces = groups.map((group) => {
-    const { frame } = group;
-    const own = applicationPiece(context, group, width - (frame ? 2 * marginOf(context) : 0), groups.length === 1);
-    return frame ? boxPiece(context, frame, own) : own;
-  });
+  const pieces = groups.map((group) => groupPiece(context, group, width, groups.length === 1));
   return flow(pieces, most, [gap, gap]);
+}
+
+/** Guests stand on the left of the frame, or else above it. */
+function groupPiece(context: OwnerContext, group: Group, width: number, isAlone: boolean): Piece {
+  const { frame, hasGuests, visitors } = group;
+  if (!frame) return applicationPiece(context, group, width, isAlone);
+  const framed = (own: Group, most: number) =>
+    boxPiece(context, frame, applicationPiece(context, own, most - 2 * marginOf(context), isAlone && !hasGuests));
+  if (!hasGuests) return framed(group, width);
+  const gap = context.isTight ? 18 : 36;
+  const guests = stack(
+    visitors.map((visitor) => visitorPiece(context, visitor)),
+    6,
+  );
+  const rest = { ...group, visitors: [] };
+  const beside = row([guests, framed(rest, width - guests.width - gap)], gap);
+  return beside.width <= width ? beside : stack([guests, framed(rest, width)], gap / 2);
 }

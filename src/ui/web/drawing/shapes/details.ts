@@ -59,7 +59,7 @@ interface DetailRoom {
 function detailPiece(context: Context, detail: Detail, { alignment, isFirstOfKind, isWall, most }: DetailRoom): Piece {
   const { health = 'unrevealed', isMasked, kind, name, share, value, word = '' } = detail;
   const tone = health === 'unrevealed' ? undefined : health;
-  const sign = tone && (isTrouble({ health }) || kind === 'probe') ? `${glyphs[health]} ` : '';
+  const sign = tone && (isTrouble({ health }) || kind === 'probe' || kind === 'rule') ? `${glyphs[health]} ` : '';
   const code = (content: string, looks?: string) => text(content, 'code', { looks, most: Math.max(most, 220) });
   const main = (content: string) => text(sign + content, 'code', { tone, looks: 'strong', most: Math.max(most, 220) });
   const remark = paragraph(word, 'text', { most }, alignment);

@@ -1,9 +1,11 @@
 /** The visitor is a small browser window: its address, the page that it got, and a strip of its latest requests. */
 
 import { isTrouble, type Visit, type Visitor } from '../../../pictures/facts/thing.ts';
+import { levelOfVisitors } from '../../../pictures/scene/levels.ts';
 import { type Font, type Size, stateWords, widthOf } from '../../frame/drawing.ts';
 import { type Context, hueOf, outlineOf } from './context.ts';
 import { buttonsPiece, controlsPiece } from './controls.ts';
+import { detailsPiece } from './details.ts';
 import {
   apart,
   enclosed,
@@ -33,7 +35,8 @@ export function visitorPiece(context: Context, visitor: Visitor, width = context
   const whole = text(request, 'code');
   const address =
     who.width + 8 + whole.width <= most ? whole : text(request.replace(/^http:\/\/|\/$/g, ''), 'code', { most });
-  const bar = flow([who, address], most, [8, 0], 0);
+  const labels = detailsPiece({ ...context, level: levelOfVisitors(context.level, context.scene) }, visitor, most, 0);
+  const bar = flow([who, labels, address], most, [8, 0], 0);
   const controls = controlsPiece(context, visitor);
   const room = most - (controls.width > 0 ? controls.width + 6 : 0);
   const looks = hueOf(visits.findLast(({ outcome }) => outcome !== 'silent')?.revision);
