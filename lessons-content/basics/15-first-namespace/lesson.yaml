@@ -21,21 +21,30 @@ world:
       cafe/web:1.0: { listens: [8080], logs: [listening on port 8080] }
   manifests: [web.yaml, cafe.yaml]
   files: [menu.yaml]
-picture: [namespace/default, namespace/kube-system]
+picture: [deployment/web, deployment/kube-system/coredns]
 premises:
   twice: { exists: service/web, and: [{ exists: service/staging/web }, { exists: pod/client }] }
   staging: { exists: namespace/staging }
   applied: { exists: deployment/sam/menu }
 steps:
   - { id: see }
-  - { id: other }
+  - id: other
+    controls:
+      - { at: namespace/default, en: -n default, es: -n default, run: kubectl get deployments -n default }
+      - { at: namespace/kube-system, en: -n kube-system, es: -n kube-system, run: kubectl get deployments -n kube-system }
   - id: copy
-    picture: [namespace/default, namespace/staging]
+    picture: [service/web, service/staging/web]
+    controls: []
     goals: [copied]
     solution: ["kubectl create namespace staging", "kubectl apply -f web.yaml -n staging"]
     decoys: [["kubectl create namespace staging", "kubectl apply -f web.yaml"]]
-  - { id: names, premise: twice }
-  - { id: sam, premise: staging, picture: [pod/client, service/staging/menu] }
+  - id: names
+    premise: twice
+    picture: [pod/client, service/web, service/staging/web]
+    controls:
+      - { at: service/web, en: curl web, es: curl web, run: kubectl exec client -- curl -sS web }
+      - { at: service/staging/web, en: curl web.staging, es: curl web.staging, run: kubectl exec client -- curl -sS web.staging }
+  - { id: sam, premise: staging, picture: [pod/client, service/staging/menu], controls: [] }
   - id: fix
     premise: applied
     symptomOnly: true

@@ -18,13 +18,17 @@ world:
   manifests: [cafe.yaml]
   files: [pod-reader.yaml]
 picture: [access/board/list/pods]
+controls:
+  - { at: serviceaccount/board, en: "list?", es: "¿list?", run: "kubectl auth can-i list pods --as=system:serviceaccount:default:board" }
+  - { at: serviceaccount/board, en: "delete?", es: "¿delete?", run: "kubectl auth can-i delete pods --as=system:serviceaccount:default:board" }
 premises:
   reader: { exists: role/pod-reader, and: [{ exists: rolebinding/board }] }
 steps:
   - { id: who, premise: reader }
   - { id: role, premise: reader }
   - id: grant
-    picture: [access/monitor/list/deployments.apps]
+    picture: [access/board/list/pods, access/monitor/list/deployments.apps]
+    controls: []
     goals: [granted]
     solution:
       - kubectl create role watcher --verb=list --resource=deployments
@@ -32,7 +36,7 @@ steps:
     decoys:
       - ["kubectl create role watcher --verb=list --resource=deployments"]
       - ["kubectl create rolebinding watcher --clusterrole=view --serviceaccount=default:monitor"]
-  - { id: predict, premise: granted, ask: { options: ["all", "seen", "forbidden"], answer: forbidden, observeAt: elsewhere, shownBy: [Forbidden] } }
+  - { id: predict, premise: granted, picture: [access/monitor/list/deployments.apps], ask: { options: ["all", "seen", "forbidden"], answer: forbidden, observeAt: elsewhere, shownBy: [Forbidden] } }
   - { id: elsewhere, premise: granted }
   - { id: sam, picture: [access/board/list/pods] }
   - id: fix

@@ -56,6 +56,35 @@ spec:
   - port: 80
     targetPort: 8080
 ---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: wine
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app: wine
+  template:
+    metadata:
+      labels:
+        app: wine
+    spec:
+      containers:
+      - name: wine
+        image: cafe/wine:1.0
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: wine
+spec:
+  selector:
+    app: wine
+  ports:
+  - port: 80
+    targetPort: 5000
+---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
@@ -70,5 +99,12 @@ spec:
         backend:
           service:
             name: menu
+            port:
+              number: 80
+      - path: /wine
+        pathType: Prefix
+        backend:
+          service:
+            name: wine
             port:
               number: 80

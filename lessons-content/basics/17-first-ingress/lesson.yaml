@@ -17,28 +17,34 @@ world:
     workers: 1
     addons: { traefik: true, metallb: true }
     images:
-      cafe/menu:1.0: { listens: [5000], logs: [listening on port 5000], http: { /: "espresso, tea, cake\n" } }
+      cafe/menu:1.0: { listens: [5000], logs: [listening on port 5000], http: { /: "tea, cake\n" } }
+      cafe/wine:1.0: { listens: [5000], logs: [listening on port 5000], http: { /wine: "red, white\n" } }
       cafe/web:1.0: { listens: [8080], logs: [listening on port 8080], http: { /: "Welcome to Cafe Luna\n" } }
   manifests: [cafe.yaml]
   files: [ports.sh]
   breaks:
     - { at: 0s, run: "echo '192.168.56.240 cafe.example menu.cafe.example' >> /etc/hosts" }
-picture: [laptop, ingress/menu, service/menu]
+picture: [laptop, ingress/menu, service/menu, service/wine]
+controls:
+  - { at: laptop, en: Visit /, es: Visitar /, run: curl -sS menu.cafe.example }
+  - { at: laptop, en: Visit /wine, es: Visitar /wine, run: curl -sS menu.cafe.example/wine }
 premises:
-  menu: { exists: ingress/menu, and: [{ exists: service/menu }] }
+  menu: { exists: ingress/menu, and: [{ exists: service/menu }, { exists: service/wine }] }
   web: { exists: ingress/web, and: [{ exists: service/web }] }
 steps:
   - { id: see, premise: menu }
   - { id: controller }
   - id: create
     picture: [laptop, ingress/web, service/web]
+    controls: []
     goals: [public]
     solution: ["kubectl create ingress web --rule='cafe.example/*=web:80'"]
     decoys: [["kubectl create ingress web --rule='cafe.example/*=web:8080'"], ["kubectl create ingress web --rule='cafe.example/*=menu:80'"]]
   - { id: predict, premise: web, ask: { options: [web, menu, error], answer: error, observeAt: address, shownBy: ["404"] } }
   - { id: address, premise: web }
-  - { id: sam, premise: web }
+  - { id: sam, premise: web, picture: [laptop, ingress/web, service/web] }
   - id: fix
+    symptomOnly: true
     goals: [again]
     marks: { at: ingress/web, en: Service web has no port 80, es: el Service web no tiene puerto 80 }
   - { id: debrief }

@@ -22,15 +22,22 @@ world:
   manifests: [cafe.yaml, safe-policy.yaml]
   files: [new-till.sh, till.yaml]
 picture: [pod/guest, service/orders]
+controls:
+  - { at: pod/guest, en: Call, es: Llamar, run: kubectl exec guest -- curl -sS -m 2 orders }
 premises:
   safe: { objects: { kind: networkpolicies, names: [safe] }, and: [{ exists: pod/guest }, { exists: pod/office }] }
   private: { exists: networkpolicy/orders }
 steps:
   - { id: open, premise: safe }
-  - { id: see, premise: safe, picture: [pod/guest, networkpolicy/safe, service/safe] }
-  - { id: read }
+  - id: see
+    premise: safe
+    picture: [pod/office, service/safe, pod/guest, networkpolicy/safe, service/safe]
+    controls:
+      - { at: pod/office, en: office calls, es: office llama, run: kubectl exec office -- curl -sS -m 2 safe }
+      - { at: pod/guest, en: guest calls, es: guest llama, run: kubectl exec guest -- curl -sS -m 2 safe }
+  - { id: read, picture: [networkpolicy/safe, deployment/safe], controls: [] }
   - id: write
-    picture: [pod/guest, networkpolicy/orders, service/orders]
+    picture: [pod/till, service/orders, pod/guest, networkpolicy/orders, service/orders]
     goals: [shut, served]
     solution: ["sed 's/safe/orders/; s/office/till/' safe-policy.yaml > orders-policy.yaml", "kubectl apply -f orders-policy.yaml"]
     decoys:

@@ -25,13 +25,19 @@ premises:
   reset: { object: { target: deployment/web, path: metadata.annotations.summary, has: Coming soon } }
 steps:
   - { id: chart }
-  - { id: release, premise: menu }
+  - id: release
+    premise: menu
+    picture: [pod/client, service/menu, release/menu]
+    controls:
+      - { at: release/menu, en: Upgrade, es: Actualizar, run: helm upgrade menu ./site --set text=cocoa }
+      - { at: release/menu, en: Roll back, es: Revertir, run: helm rollback menu 1 }
   - id: install
-    picture: [release/web]
+    picture: [release/menu, release/web]
+    controls: []
     goals: [installed]
     solution: ["helm install web ./site --set text=Welcome"]
     decoys: [["helm install web ./site"], ["helm template web ./site --set text=Welcome | kubectl apply -f -"]]
-  - { id: predict, premise: welcome, ask: { options: [kept, default, mixed], answer: default, observeAt: upgrade, shownBy: ["Coming soon"] } }
+  - { id: predict, premise: welcome, picture: [pod/client, service/web, release/web], ask: { options: [kept, default, mixed], answer: default, observeAt: upgrade, shownBy: ["Coming soon"] } }
   - { id: upgrade, premise: welcome }
   - id: rollback
     premise: reset

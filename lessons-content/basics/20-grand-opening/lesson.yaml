@@ -29,13 +29,19 @@ world:
   breaks:
     - { at: 0s, run: "kubectl create secret generic wifi --from-literal=password=moonlight" }
     - { at: 0s, run: "echo '192.168.56.240 book.cafe.example' >> /etc/hosts" }
-picture: [laptop, ingress/shop/booking, service/shop/booking, namespace/shop]
+picture: [laptop, ingress/shop/booking, service/shop/booking, deployment/shop/booking, configmap/shop/booking, secret/shop/booking, namespace/shop]
 steps:
   - { id: brief }
   - { id: tools }
   - { id: build, goals: [running, settings, guarded, public] }
-  - { id: night, premise: [guarded, public] }
-  - { id: debrief }
+  - id: night
+    premise: [guarded, public]
+    picture: [laptop, ingress/shop/booking, service/shop/booking, namespace/shop]
+    controls:
+      - { at: laptop, en: Book, es: Reservar, run: curl -sS book.cafe.example }
+  - id: debrief
+    picture: [laptop, ingress/shop/booking, service/shop/booking, configmap/shop/booking, secret/shop/booking, namespace/shop]
+    controls: []
 goals:
   running:
     like: { target: deployment/shop/booking, has: { spec: { template: { spec: { containers: [{ image: "cafe/booking:1.0" }] } } } } }
