@@ -272,6 +272,7 @@ describe('the way of a request', { timeout: 60_000 }, () => {
     expect(served.visitor?.answer).toBe('Menu 1.0');
     const rules = ['shop.example/ web', 'shop.example/cart cart no such Service'];
     expect(rowsOf(served.thing('ingress/shop'))?.slice(0, 2)).toEqual(rules);
+    expect(served.thing('ingress/shop')?.details.slice(0, 2)).toMatchObject([{ health: 'good' }, { health: 'broken' }]);
     await run(
       3,
       `kubectl patch service web --type=json -p '[{"op":"replace","path":"/spec/ports/0/port","value":81}]'`,
@@ -317,7 +318,7 @@ describe('the way of a request', { timeout: 60_000 }, () => {
     const wall = async (picture: string[], isSecret = false) =>
       wallOf((await look(lessonOf(picture), isSecret)).subject, 'deployment/default/web');
     expect(await wall(['service/web'])).toMatchObject({ name: 'staff', word });
-    expect(rowsOf(await wall(['service/web']))).toEqual(['run=till 80', 'lets nothing out']);
+    expect(rowsOf(await wall(['service/web']))).toEqual(['run=till 80 may enter', 'lets nothing out']);
     expect(await wall(['service/web'], true)).toBeUndefined();
     expect(await wall(['netpol/staff', 'service/web'], true)).toMatchObject({ word: '', details: [] });
     expect((await look(lessonOf(['pod/client', 'service/web']))).wires).toEqual(['client → web', wire, wire]);
