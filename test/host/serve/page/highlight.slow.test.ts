@@ -20,6 +20,10 @@ test('the highlight of a rollout has answers of both versions', async () => {
   expect(new Set(visits.flatMap(({ revision }) => revision?.number ?? [])).size).toBeGreaterThan(1);
 });
 
+test('a scene in which nothing exists yet is no highlight', async () => {
+  await expect(sceneOf('my-operator')).rejects.toThrow('has no highlight');
+});
+
 test('the highlight of a repair has the symptom, and neither the cause nor the repair', async () => {
   const scene = await sceneOf('service-selector');
   expect(visitorsOf(scene).map(({ health }) => health)).toEqual(['broken']);

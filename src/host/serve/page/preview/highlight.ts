@@ -12,7 +12,7 @@ import type { Files } from '../../../../platform/files.ts';
 import type { Bilingual, Language } from '../../../../sim/lib/language.ts';
 import type { CloseUp } from '../../../../ui/pictures/close-ups/close-up.ts';
 import { Footprint } from '../../../../ui/pictures/scene/attention/footprint.ts';
-import type { ClusterScene } from '../../../../ui/pictures/scene/cluster-scene.ts';
+import { type ClusterScene, thingsOf } from '../../../../ui/pictures/scene/cluster-scene.ts';
 import { isOfCluster } from '../../../../ui/pictures/scene/scene.ts';
 import { sceneOf } from '../../../../ui/pictures/scene/scene-of.ts';
 import type { LastCommand } from '../../../../ui/pictures/subject/last-command.ts';
@@ -76,11 +76,12 @@ async function* momentsOf(run: LessonPlay): AsyncGenerator<LastCommand | undefin
   }
 }
 
-/** @returns undefined if nothing is drawn, or if the picture names a cause or a repair */
+/** @returns undefined if nothing that exists is drawn, or if the picture names a cause or a repair */
 function highlightOf(subject: Subject): Highlight | undefined {
   const own = sceneOf(subject);
   if (own.kind === 'empty' || own.notes.some(({ moment }) => moment === 'cause' || moment === 'mended'))
     return undefined;
   const scene = isOfCluster(own) ? own : sceneOf(subject, true);
-  return isOfCluster(scene) ? { scene, closeUp: own.kind === 'closeUp' ? own.closeUp : undefined } : undefined;
+  if (!isOfCluster(scene) || thingsOf(scene).every(({ isMissing }) => isMissing)) return undefined;
+  return { scene, closeUp: own.kind === 'closeUp' ? own.closeUp : undefined };
 }

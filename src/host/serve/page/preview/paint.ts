@@ -123,7 +123,7 @@ export function paintOfChip({ kind, looks }: Chip, { health }: Shape): Paint {
     case 'rule':
       return { inside: line };
     case 'level':
-      return { inside: tone };
+      return { inside: has('used') ? accent : has('reserved') ? tinted(accent, 0.4) : tone };
     case 'visit':
       return { inside: has('failed') ? broken : has('slow') ? warning : has('silent') ? line : (hue ?? good) };
   }

@@ -3,6 +3,8 @@ import { type ClusterScene, thingsOf, visitorsOf } from '../../../../ui/pictures
 
 /** More of the same things only decides between scenes of equal variety. */
 const weightOfThing = 0.01;
+/** One deleted pod tells a story, and several are clutter. */
+const weightOfGone = -0.3;
 
 /**
  * Counts the different sights: each kind of thing, wire and visit in each state and revision, each label that a selector has picked, and twice
@@ -19,5 +21,6 @@ export function varietyOf(scene: ClusterScene): number {
     ...scene.attention.picked.map((label) => `picked ${label}`),
   ]);
   const asked = new Set(details.map(({ health, kind }) => `${kind} ${health}`));
-  return sights.size + 2 * asked.size + weightOfThing * things.length;
+  const gone = things.filter((thing) => 'lifecycle' in thing && thing.lifecycle === 'gone');
+  return sights.size + 2 * asked.size + weightOfThing * things.length + weightOfGone * gone.slice(1).length;
 }
