@@ -26,8 +26,8 @@ world:
     - { at: 0s, run: "echo '192.168.56.240 cafe.example menu.cafe.example' >> /etc/hosts" }
 picture: [laptop, ingress/menu, service/menu, service/wine]
 controls:
-  - { at: laptop, en: Visit /, es: Visitar /, run: curl -sS menu.cafe.example }
-  - { at: laptop, en: Visit /wine, es: Visitar /wine, run: curl -sS menu.cafe.example/wine }
+  - { at: laptop, en: /, es: /, run: curl -sS menu.cafe.example }
+  - { at: laptop, en: /wine, es: /wine, run: curl -sS menu.cafe.example/wine }
 premises:
   menu: { exists: ingress/menu, and: [{ exists: service/menu }, { exists: service/wine }] }
   web: { exists: ingress/web, and: [{ exists: service/web }] }
