@@ -289,9 +289,7 @@ export function applyInput(kernel: Kernel, spec: ClusterSpec, input: Input): Inp
     case 'signal': {
       const { processes, state } = kernel;
       if (!state.processes.has(input.process)) return { ok: false, error: 'No such process' };
-      if (input.signal === 'SIGSTOP') processes.pause(input.process);
-      else if (input.signal === 'SIGCONT') processes.resume(input.process);
-      else processes.signal(input.process, input.signal);
+      processes.signal(input.process, input.signal);
       return { ok: true };
     }
     case 'end-input':

@@ -157,6 +157,8 @@ export function createProcesses(kernel: Kernel): Processes {
       const process = state.processes.get(id);
       if (process === undefined) return;
       if (signal === 'SIGKILL') processes.end(process, KILLED, 'SIGKILL', false);
+      else if (signal === 'SIGSTOP') processes.pause(id);
+      else if (signal === 'SIGCONT') processes.resume(id);
       else kernel.enqueue(0, id, { type: signal }, '', process.life);
     },
 

@@ -80,8 +80,9 @@ export function signalOther(io: Io, row: ProcessRow, signal: string, me: Contain
   const { process, pid, owner, uid, pauseOf } = row;
   const own = uidOf('busybox', me.config);
   if (own !== uid && !hasCapability(me.config, 'KILL')) return 'Operation not permitted';
-  // The kernel protects the first process of a PID namespace from SIGKILL by its members.
-  if (process === undefined || signal === 'EXIT' || (pid === 1 && signal === 'KILL')) return undefined;
+  // The kernel protects the first process of a PID namespace from SIGKILL and SIGSTOP by its members.
+  if (process === undefined || signal === 'EXIT' || (pid === 1 && (signal === 'KILL' || signal === 'STOP')))
+    return undefined;
   if (pauseOf !== undefined) {
     const shim = endedWithPause(nodeOf(io), pauseOf, signal);
     if (shim !== undefined) io.kill(shim, 'SIGKILL');
