@@ -50,7 +50,8 @@ export function coreOf(tier: Tier, pen: Pen): Block {
       const hasBusRow = holdsBus(tier, pen);
       const core = beside([
         ...tier.owners.map((owner) => ownerBox(owner, pen, isWired, hasBusRow && !tier.wall)),
-        loose,
+        // A tile has no frame for the head of its wire.
+        hasLoose && isWired && pods === 'tiles' ? stacked([lines([[]]), loose]) : loose,
       ]);
       return tier.wall ? walled(tier.wall, hasBusRow ? stacked([lines([[]]), core]) : core, pen) : core;
     },

@@ -5,7 +5,7 @@ import { type Block, keyed, widthInEdge, writeInEdge } from '../parts/block.ts';
 import { controlsOn } from '../parts/controls.ts';
 import { detailRows } from '../parts/details.ts';
 import { markOf, nameOf, stateOf, stateStyles, styleOfRevision } from '../parts/look.ts';
-import { asManyAsFit, dot, firstThatFits, type Phrase, separated, span } from '../parts/phrase.ts';
+import { asManyAsFit, dot, firstThatFits, type Phrase, separated, span, widthOf } from '../parts/phrase.ts';
 import { kindOf } from '../parts/things.ts';
 import { partWordsIn } from '../parts/words.ts';
 import { allPodsOf } from './members.ts';
@@ -30,7 +30,11 @@ export function labelled(block: Block, owner: Owner, pen: Pen, isPart = false): 
       block.draw(sheet, area);
       const room = area.width - widthInEdge([], tail) - 2;
       const details = detailsOf(owner, pen, [...scene.askedDetails, ...scene.furtherDetails], hue);
-      const label = asManyAsFit([firstThatFits(names, room), ...details], room, dot);
+      const name = firstThatFits(names, room);
+      const whole = asManyAsFit([name, ...details], room, dot);
+      // Without room for the image, its tag still tells the versions apart.
+      const tag = hue && widthOf(whole) === widthOf(name) ? (owner.revision?.tag ?? '') : '';
+      const label = tag === '' ? whole : asManyAsFit([name, [span(tag, hue)]], room, dot);
       writeInEdge(sheet, { ...area, y: area.y + area.height - 1 }, label, tail);
     },
   });

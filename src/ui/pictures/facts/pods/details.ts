@@ -1,10 +1,9 @@
 /** What is inside a pod: its containers, labels, probes and resources. */
 import { runningContainersOf } from '../../../../sim/cluster/observe/close-ups/node-pods.ts';
 import { usageOf } from '../../../../sim/cluster/observe/pod-contents.ts';
-import { memoryOf, workerOfPod } from '../../../../sim/cluster/observe/processes.ts';
 import { podQuantities } from '../../../../sim/k8s/api/pods/pod-resources.ts';
 import { memoryBytes } from '../../../../sim/k8s/api/quantity.ts';
-import type { Container, ContainerStatus, Pod, PodSpec, Probe } from '../../../../sim/k8s/api/types.ts';
+import type { Container, ContainerStatus, Pod, PodSpec } from '../../../../sim/k8s/api/types.ts';
 import { podView } from '../../../cluster/cluster-view.ts';
 import type { Health } from '../../../words/health.ts';
 import { neutraliseLine } from '../../../words/line.ts';
@@ -12,6 +11,7 @@ import type { Subject } from '../../subject/subject.ts';
 import { usedDetailsOf } from '../objects/object-of.ts';
 import type { Detail, DetailKind } from '../thing.ts';
 import { isDeleted, secondsSince } from './ages.ts';
+import { probesOf } from './probes.ts';
 import { podWords } from './words.ts';
 
 const mostOfKind = 6;
@@ -20,7 +20,6 @@ const restartSeconds = 60;
 const MEBIBYTE = 2 ** 20;
 /** A container that uses this share of its limit is about to be killed. */
 const nearlyFull = 0.9;
-const probeKinds = ['readiness', 'liveness', 'startup'] as const;
 
 /** Controllers add these labels. */
 const generatedLabel =
@@ -34,10 +33,14 @@ export function detailsOfPod(subject: Subject, pod: Pod): Detail[] {
   const address = pod.status?.podIP;
   const outer = [...labelsOf(subject, pod), ...(address ? [plain('address', address)] : []), ...placed];
   if (isDeleted(world, pod)) return [...outer, ...usedDetailsOf(subject, pod)];
+  // A pod that is being deleted gets neither requests nor restarts, whatever its probes say.
+  const probes = pod.metadata.deletionTimestamp
+    ? []
+    : orNone(subject, 'probes', 'probe', probesOf(subject, pod), podWords[language].noProbes);
   return [
     ...containersOf(subject, pod),
     ...outer,
-    ...probesOf(subject, pod),
+    ...probes,
     ...resourcesOf(subject, pod),
     ...usedDetailsOf(subject, pod),
   ];
@@ -104,35 +107,6 @@ function labelsOf(subject: Subject, { metadata }: Pod): Detail[] {
     .map(([name, value]): Detail => ({ kind: 'label', name, value }))
     .sort((a, b) => Number(a.name.includes('/')) - Number(b.name.includes('/')) || (a.name < b.name ? -1 : 1));
   return orNone(subject, 'labels', 'label', labels, podWords[subject.language].noLabels);
-}
-
-/** Only the kubelet knows the last result of a probe. */
-function probesOf(subject: Subject, pod: Pod): Detail[] {
-  const words = podWords[subject.language];
-  const kubelet = memoryOf(subject.world.kernel.state.processes.get(`${pod.spec.nodeName}/kubelet`), 'kubelet');
-  const workers = workerOfPod(kubelet, pod)?.containers ?? [];
-  const probes = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])].flatMap((container) =>
-    probeKinds.flatMap((name): Detail[] => {
-      const probe = container[`${name}Probe`];
-      if (!probe) return [];
-      const isPassing = workers.find((each) => each.name === container.name)?.probes.get(name)?.passing;
-      const [word, health]: [string, Health] =
-        isPassing === undefined
-          ? [words.noResult, 'working']
-          : isPassing
-            ? [words.passes, 'good']
-            : [words.fails, 'broken'];
-      return [{ kind: 'probe', name, value: neutraliseLine(actionOf(probe)), word, health }];
-    }),
-  );
-  return orNone(subject, 'probes', 'probe', probes, words.noProbes);
-}
-
-/** A query or a command may hold a password, so only the path or the program is named. */
-function actionOf({ exec, grpc, httpGet, tcpSocket }: Probe): string {
-  if (httpGet) return `GET ${httpGet.path?.replace(/\?.*/s, '') ?? '/'}`;
-  if (tcpSocket) return `TCP ${tcpSocket.port}`;
-  return grpc ? `gRPC ${grpc.port}` : `exec ${exec?.command?.[0]?.split(' ')[0] ?? ''}`;
 }
 
 /** Its requests, and its memory in use against its limit. A pod without a node reserves nothing, so the words are those of the manifest. */

@@ -50,7 +50,7 @@ function podPiece(context: Context, pod: Pod, { isListed = false, showsGroup = f
   const face = within(facePiece(context, pod, isNameInside), size);
   const [most, alignment] = isListed
     ? [context.isTight ? 140 : 230, 0 as const]
-    : [context.isTight ? 96 : 140, 0.5 as const];
+    : [captionWidth(context, pod), 0.5 as const];
   const names = [showsGroup ? group : '', isNameInside ? '' : name].filter(Boolean).join('-');
   const caption = hasName
     ? stack(
@@ -79,6 +79,14 @@ function podPiece(context: Context, pod: Pod, { isListed = false, showsGroup = f
   const outline = outlineOf(context, pod, 'pod', `${lifecycle} ${hueOf(revision)}`, wholeName);
   // Signs are too close together for a finger.
   return enclosed(whole, { ...outline, tile, action: hasName ? outline.action : undefined });
+}
+
+/** A probe stays in one line with its result. */
+function captionWidth({ isTight, level }: Context, { details }: Pod): number {
+  const hasProbes =
+    level.details.includes('probe') && details.some(({ kind, name }) => kind === 'probe' && name !== '');
+  if (hasProbes) return isTight ? 160 : 250;
+  return isTight ? 96 : 140;
 }
 
 /** The only container of a workload's pod says nothing new, unless containers are the subject. */
