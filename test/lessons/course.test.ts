@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import {
   byChapter,
   CHAPTERS,
+  FIRST_DEMOS,
   FIRST_STEPS,
   inCourse,
   isFirstStep,
@@ -100,6 +101,17 @@ describe('the course', () => {
     expect(own[0]?.minutes).toBeLessThanOrEqual(12);
     expect(orderFaults(own.slice(0, 1), firstSteps)).toEqual([]);
   });
+
+  test.each(FIRST_DEMOS)(
+    'has $id as a demo of about ten minutes, with two votes and notes for every step',
+    ({ id }) => {
+      const { minutes, steps, texts } = firstSteps.find((lesson) => lesson.id === id)!;
+      expect(minutes).toBeLessThanOrEqual(12);
+      expect(steps.filter(({ ask }) => ask)).toHaveLength(2);
+      for (const { notes, slides = {} } of Object.values(texts))
+        for (const sections of [notes, slides]) expect(Object.keys(sections)).toEqual(steps.map((step) => step.id));
+    },
+  );
 
   test('shows each command and term before a test needs it', () => {
     const withoutNews = (lesson: WrittenLesson) =>

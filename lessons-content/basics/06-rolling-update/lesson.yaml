@@ -3,7 +3,7 @@ track: basics
 level: 1
 mode: learn
 prerequisites: [first-deployment]
-minutes: 7
+minutes: 9
 concepts: [Deployment, rollout, rollback, ReplicaSet]
 skills: [rollouts]
 certs: [CKA/rollouts, CKAD/rolling-updates, KCNA/delivery]
@@ -17,27 +17,38 @@ world:
   cluster: |
     workers: 1
     images:
-      cafe/menu:1.0: { listens: [80], readyAfter: 0s, logs: [menu 1.0 started], http: { /: "Menu 1.0: espresso, tea\n" } }
-      cafe/menu:2.0: { listens: [80], readyAfter: 0s, logs: [menu 2.0 started], http: { /: "Menu 2.0: espresso, tea, cake\n" } }
-      cafe/web:1.0: { listens: [80], logs: [web 1.0 started], http: { /: "Cafe Luna 1.0\n" } }
-      cafe/web:2.0: { listens: [80], logs: [web 2.0 started], http: { /: "Cafe Luna 2.0\n" } }
-      cafe/web:3.0: { logs: [web 3.0 started, "fatal: this build has no index.html"], exits: { code: 1, after: 1s } }
+      cafe/menu:1.0: { listens: [80], stopsAfter: 2s, logs: [menu 1.0 started], http: { /: "Menu 1.0: espresso, tea\n" } }
+      cafe/menu:2.0: { listens: [80], stopsAfter: 2s, logs: [menu 2.0 started], http: { /: "Menu 2.0: espresso, tea, cake\n" } }
+      cafe/menu:broken: { readyAfter: 5s, logs: ["fatal: this build has no menu"], exits: { code: 1, after: 1s } }
+      cafe/web:1.0: { listens: [80], stopsAfter: 2s, logs: [web 1.0 started], http: { /: "Cafe Luna 1.0\n" } }
+      cafe/web:2.0: { listens: [80], stopsAfter: 2s, logs: [web 2.0 started], http: { /: "Cafe Luna 2.0\n" } }
+      cafe/web:3.0: { readyAfter: 5s, logs: [web 3.0 started, "fatal: this build has no index.html"], exits: { code: 1, after: 1s } }
+  # The readiness probes and `stopsAfter` keep every visit from failing during a rollout.
   manifests: [cafe.yaml]
   files: [release.sh]
 picture: [pod/visitor, service/menu]
+controls:
+  - { at: deployment/menu, en: Roll out 2.0, es: Desplegar 2.0, run: "kubectl set image deployment/menu menu=cafe/menu:2.0" }
+  - { at: deployment/menu, en: Broken version, es: Versión rota, run: "kubectl set image deployment/menu menu=cafe/menu:broken" }
+  - { at: deployment/menu, en: Go back, es: Volver, run: "kubectl rollout undo deployment/menu" }
 premises:
   old: { like: { target: deployment/menu, has: { spec: { template: { spec: { containers: [{ image: "cafe/menu:1.0" }] } } } } } }
-  updated: { like: { target: deployment/menu, has: { metadata: { annotations: { deployment.kubernetes.io/revision: { $atLeast: 2 } } } } } }
+  updated: { like: { target: deployment/menu, has: { spec: { template: { spec: { containers: [{ image: "cafe/menu:2.0" }] } } } } } }
+  stuck: { like: { target: deployment/menu, has: { spec: { template: { spec: { containers: [{ image: "cafe/menu:broken" }] } } } } } }
 steps:
   - { id: see, premise: old }
+  - { id: meanwhile, premise: old, ask: { options: [errors, switch, both], answer: both, observeAt: update } }
   - { id: update, premise: old }
-  - { id: back, premise: updated }
+  - { id: crash, premise: updated, ask: { options: [all, returns, stops], answer: stops, observeAt: broken } }
+  - { id: broken, premise: updated }
+  - { id: back, premise: stuck }
   - id: release
-    picture: [deployment/web]
+    picture: [pod/customer, service/web]
+    controls: []
     goals: [released]
     solution: ["kubectl set image deployment/web site=cafe/web:2.0"]
     decoys: [["kubectl rollout restart deployment/web"], ["kubectl set image deployment/web web=cafe/web:2.0"]]
-  - { id: sam, picture: [deployment/web] }
+  - { id: sam }
   - id: fix
     symptomOnly: true
     goals: [healthy]
@@ -71,3 +82,4 @@ decoys:
   - ["kubectl delete pods -l app=web"]
   - ["kubectl scale deployment/web --replicas=0"]
   - ["kubectl rollout pause deployment/web", "kubectl scale deployment/web --replicas=1"]
+presenter: { notes: true, checkpoints: [see, crash, release] }

@@ -1,3 +1,3 @@
 # Sam's release of the website.
 kubectl set image deployment/web site=cafe/web:3.0
-sleep 30
+sleep 15

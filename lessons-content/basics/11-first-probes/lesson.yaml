@@ -3,32 +3,61 @@ track: basics
 level: 1
 mode: learn
 prerequisites: [first-secret]
-minutes: 8
+minutes: 10
 concepts: [readiness probe, liveness probe]
 skills: [probes]
 certs: [CKA/self-healing, CKAD/probes]
 teaches:
   terms: [probe]
 needs:
-  commands: [kubectl get, kubectl describe, kubectl apply, kubectl -l, nano]
+  commands: [kubectl get, kubectl exec, kubectl rollout, kubectl apply, kubectl -l, nano]
   terms: [Deployment, Service, pod, container, rollout, kubelet, kubectl, image]
 world:
   cluster: |
     workers: 1
     images:
-      cafe/menu:1.0: { listens: [5000], logs: [listening on port 5000], http: { /: "espresso, tea, cake\n" } }
-      cafe/web:1.0: { listens: [8080], readyAfter: 10s, stopsAfter: 2s, logs: ["warming up for 10 seconds, then listening on port 8080"], http: { /: "Welcome to Cafe Luna\n", /healthz: "ok\n" } }
+      cafe/menu:1.0:
+        listens: [5000]
+        readyAfter: 3s
+        logs: [listening on port 5000]
+        writes: { /tmp/ready: "" }
+        http: { /: "Menu 1.0: espresso, tea, cake\n" }
+        calls:
+          # It passes while the file exists and the menu's own page answers.
+          /ready:
+            url: http://localhost:5000/${file:/tmp/ready}
+            answer: { body: "ok\n" }
+            failure: { status: 503, body: "not ready\n", log: "not ready: /tmp/ready is missing" }
+      cafe/web:1.0: { listens: [8080], readyAfter: 10s, stopsAfter: 2s, logs: ["warming up for 10 seconds, then listening on port 8080"], http: { /: "Cafe Luna\n", /healthz: "ok\n" } }
   manifests: [cafe.yaml, web.yaml]
-  files: [rollout.sh, web-live.yaml]
-picture: [deployment/menu, probes]
+  files: [web-live.yaml]
+picture: [pod/visitor, service/menu, probes]
+controls:
+  - { at: pod/menu-1, en: Make unready, es: Quitar Ready, run: "kubectl exec menu-1 -- rm /tmp/ready" }
+  - { at: pod/menu-1, en: Make ready, es: Dar Ready, run: "kubectl exec menu-1 -- touch /tmp/ready" }
+  - { at: pod/menu-2, en: Hang, es: Colgar, run: "kubectl exec menu-2 -- pkill -STOP menu" }
 premises:
+  serving: { like: { target: pod/menu-1, ready: true }, and: [{ like: { target: pod/menu-2, ready: true } }] }
+  resting: { exists: pod/menu-1, not: [{ like: { target: pod/menu-1, ready: true } }] }
   bare: { like: { target: deployment/web, has: { spec: { template: { spec: { containers: [{ readinessProbe: null }] } } } } } }
-  checked: { like: { target: deployment/web, has: { spec: { template: { spec: { containers: [{ readinessProbe: {} }] } } } } } }
   hasty: { like: { target: deployment/web, has: { spec: { template: { spec: { containers: [{ livenessProbe: { initialDelaySeconds: 0, periodSeconds: 2 }, startupProbe: null }] } } } } } }
 steps:
   - { id: see }
-  - { id: without, premise: bare, picture: [pod/client, service/web, probes] }
+  - { id: guess, premise: serving, ask: { options: [restarted, replaced, spared], answer: spared, observeAt: unready } }
+  - { id: unready, premise: serving }
+  - { id: again, premise: resting, waitFor: { like: { target: pod/menu-1, ready: true } } }
+  - { id: hang, premise: serving, waitFor: { like: { target: pod/menu-2, ready: true, has: { status: { containerStatuses: [{ restartCount: { $atLeast: 1 } }] } } }, stableFor: 5s } }
+  - id: without
+    premise: bare
+    picture: [pod/customer, service/web, probes]
+    controls: []
+    waitFor:
+      like: { target: deployment/web, has: { spec: { template: { metadata: { annotations: { $has: restartedAt } } } } } }
+      and: [{ reach: { from: pod/customer, to: "http://web/", status: 200 } }]
+      stableFor: 3s
   - id: add
+    offstage: true
+    waitFor: { podsReady: { selector: app=web, count: 1, probe: /healthz }, stableFor: 6s }
     goals: [probed]
     solution:
       - |-
@@ -57,12 +86,12 @@ steps:
         EOF
       - kubectl apply -f web.yaml
     decoys: [["printf '        readinessProbe: { httpGet: { path: /healthz, port: 5000 } }\\n' >> web.yaml", "kubectl apply -f web.yaml"]]
-  - { id: with, premise: checked }
   - { id: predict, ask: { options: [late, loop, waits], answer: loop, observeAt: live } }
   - { id: live }
   - id: fix
     premise: hasty
     goals: [patient]
+    waitFor: { like: { target: deployment/web, ready: true }, stableFor: 12s }
     marks: { at: deployment/web, en: liveness kills it too soon, es: liveness lo mata antes }
   - { id: debrief }
 goals:
@@ -98,3 +127,4 @@ decoys:
   - ["kubectl rollout undo deployment/web"]
   - ["kubectl rollout restart deployment/web"]
   - ["sed -i 's/initialDelaySeconds: 0/initialDelaySeconds: 600/' web-live.yaml", "kubectl apply -f web-live.yaml"]
+presenter: { notes: true, checkpoints: [see, hang, without, predict] }

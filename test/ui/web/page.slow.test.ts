@@ -505,6 +505,44 @@ inBrowser('a low embed loads when it comes into sight, opens at its step, and st
   expect(await inStorage(learner, 'getAllKeys()')).not.toContainEqual(expect.stringContaining('first-look'));
 });
 
+/** Opens a lesson in the low frame of a post. */
+async function inLowEmbed(lesson: string) {
+  const tutor = await serveWeb();
+  const post = await serveFiles(
+    () => `<iframe src="${tutor}en/learn/${lesson}.html?embed" width="680" height="420"></iframe>`,
+  );
+  const { page } = await visit(post.address);
+  const frame = page.frames()[1]!;
+  const presses = (name: string) => frame.getByRole('button', { name: new RegExp(`^${name}`) }).click();
+  return { ...visitorOf(page, frame), presses };
+}
+
+inBrowser('the embed of rolling-update rolls out a good and a broken version, and goes back', async () => {
+  const { presses, sees } = await inLowEmbed('rolling-update');
+  await sees('Menu 1.0');
+  await presses('Roll out 2.0');
+  await sees('Menu 2.0');
+  await presses('Broken version');
+  await sees(/Error|CrashLoopBackOff/);
+  await presses('Go back');
+  await sees('deployment.apps/menu rolled back');
+  await sees('#4');
+});
+
+inBrowser('the embed of first-probes makes a pod unready and ready, and hangs one until it is restarted', async () => {
+  const { presses, sees } = await inLowEmbed('first-probes');
+  const allPass = /(passes[\s\S]*){4}/;
+  await sees(allPass);
+  await presses('Make unready');
+  await sees('not Ready');
+  await presses('Make ready');
+  await sees(allPass);
+  await presses('Hang');
+  await sees(/liveness[^a-z]*fails/);
+  await sees('1 restart');
+  await sees(allPass);
+});
+
 inBrowser('a clicker goes from the example deck into its talk, and out of it at both ends', async () => {
   const tutor = await serveWeb();
   // The deck needs only these parts of reveal.js.

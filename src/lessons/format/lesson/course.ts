@@ -147,6 +147,12 @@ export const CHAPTERS: readonly Chapter[] = [FIRST_STEPS, OVERVIEW, ...MECHANISM
 
 export const OPENERS = MECHANISMS.map(({ id }) => id);
 
+/** The first steps that are also written as demos and embeds, as the openers are. A topic is the same in both languages. */
+export const FIRST_DEMOS = [
+  { id: 'rolling-update', topic: 'Rollouts' },
+  { id: 'first-probes', topic: 'Probes' },
+];
+
 /** The talk from which the course has grown, and the length of its short version. */
 export const TALK = { id: 'descomponiendo', shortMinutes: 10 };
 

@@ -92,12 +92,27 @@ test('commands in the speaker notes run after those in the text', async () => {
   expect((await presentOnce(lesson)).outputs[step]).toMatch(/ErrImagePull|ImagePullBackOff[\s\S]*HTTP\/1\.1 200 OK/);
 });
 
-test.each([
-  ['first-probes', 'with', /^(ok ){12}$/m],
-  ['grand-opening', 'night', /^(booked ){10}$/m],
-])('in %s, no request fails during the rollout with a readiness probe', VARIATION, async (id, step, allAnswered) => {
-  const lesson = lessons.find((each) => each.id === id)!;
-  const index = lesson.steps.findIndex((each) => each.id === step);
-  const { outputs } = await playSteps(lesson, index + 1, 30);
-  expect(outputs[index]).toMatch(allAnswered);
+test.each([['grand-opening', 'night', /^(booked ){10}$/m]])(
+  'in %s, no request fails during the rollout with a readiness probe',
+  VARIATION,
+  async (id, step, allAnswered) => {
+    const lesson = lessons.find((each) => each.id === id)!;
+    const index = lesson.steps.findIndex((each) => each.id === step);
+    const { outputs } = await playSteps(lesson, index + 1, 30);
+    expect(outputs[index]).toMatch(allAnswered);
+  },
+);
+
+test('in rolling-update, the versions mix, and no visit fails, also with the broken version', async () => {
+  const lesson = lessons.find(({ id }) => id === 'rolling-update')!;
+  const { run } = await playSteps(lesson, lesson.steps.findIndex(({ id }) => id === 'back') + 1);
+  const visits = (await play(run, ['kubectl logs visitor'])).trim().split('\n');
+  expect(visits.map((line) => /^Menu (\d)/.exec(line)?.[1] ?? '✗').join('')).toMatch(/^1+2+1[12]+2$/);
+});
+
+test('in first-probes, visits to the website fail only in the rollout without a probe', VARIATION, async () => {
+  const lesson = lessons.find(({ id }) => id === 'first-probes')!;
+  const { run } = await playSteps(lesson, lesson.steps.length, 15);
+  const visits = (await play(run, ['kubectl logs customer'])).trim().split('\n');
+  expect(visits.map((line) => (line === 'Cafe Luna' ? '■' : '✗')).join('')).toMatch(/^■+✗{5,10}■+$/);
 });

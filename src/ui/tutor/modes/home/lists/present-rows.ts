@@ -1,6 +1,6 @@
-/** The list behind "Present": the user's own demos and lessons, the talk in two lengths, and each chapter's opener as a demo. */
+/** The list behind "Present": the user's own demos and lessons, the talk in two lengths, and the lessons that are written as demos. */
 
-import { MECHANISMS, TALK } from '../../../../../lessons/format/lesson/course.ts';
+import { FIRST_DEMOS, MECHANISMS, TALK } from '../../../../../lessons/format/lesson/course.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
 import type { LessonSummary } from '../../course/lesson-summary.ts';
 import { courseWords } from '../../course/words.ts';
@@ -35,9 +35,13 @@ export function presentRows(allLessons: readonly LessonSummary[], language: Lang
         leadsTo: { kind: 'talk', id },
       }),
     );
+  const first = FIRST_DEMOS.flatMap(({ id, topic }) =>
+    rowsFor(id, demo(topic), allLessons.find((lesson) => lesson.id === id)?.title ?? ''),
+  );
   return inSections(
     own,
     [...rowsFor(TALK.id, whole.name, whole.note), ...rowsFor(TALK.id, short.name, short.note, TALK.shortMinutes)],
     MECHANISMS.flatMap((chapter) => rowsFor(chapter.id, demo(course.title(chapter)), course.idea(chapter))),
+    first,
   );
 }
