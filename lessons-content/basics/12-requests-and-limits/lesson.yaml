@@ -23,7 +23,7 @@ world:
       cafe/photos:1.0: { listens: [8080], logs: [photos loaded], memory: 300Mi }
   manifests: [menu.yaml, web.yaml]
   files: [photos.yaml]
-picture: [deployment/menu, deployment/web, nodes, resources]
+picture: [nodes, resources]
 premises:
   large: { like: { target: deployment/menu, has: { spec: { template: { spec: { containers: [{ resources: { requests: { cpu: 1500m } } }] } } } } } }
   three: { like: { target: deployment/menu, has: { spec: { replicas: { $atLeast: 3 } } } } }
@@ -62,7 +62,7 @@ steps:
         EOF
       - kubectl apply -f web.yaml
     decoys: [["kubectl set resources deployment/web --limits=memory=256Mi"]]
-  - { id: predict, premise: large, ask: { options: [all, waits, slow], answer: waits, observeAt: full } }
+  - { id: predict, premise: large, picture: [deployment/menu, deployment/web, nodes, resources], ask: { options: [all, waits, slow], answer: waits, observeAt: full } }
   - { id: full, premise: large, controls: [deployment/menu] }
   - id: room
     premise: [large, three]

@@ -7,7 +7,7 @@ import { boxPiece, marginOf } from '../shapes/card.ts';
 import { outlineOf } from '../shapes/context.ts';
 import { controlsPiece } from '../shapes/controls.ts';
 import { detailsPiece, statePiece } from '../shapes/details.ts';
-import { enclosed, flow, nothing, type Piece, padded, row, stack, text, within } from '../shapes/piece.ts';
+import { enclosed, flow, nothing, type Piece, padded, row, space, stack, text, within } from '../shapes/piece.ts';
 import { podsPiece, roomForPods } from '../shapes/pod.ts';
 import { isPointedAt, type NodeContext } from './form.ts';
 import { byNodeWords } from './words.ts';
@@ -46,13 +46,23 @@ function nodeBox(context: NodeContext, node: NodeBox, { isClosed, showsGroup, wi
   const name = text(node.name, context.fonts.name, { looks: 'name', most: inner });
   const controls = controlsPiece(context, node);
   const isStateBeside = row([name, state, controls], 12).width <= inner;
-  const upper = stack([pods, isStateBeside ? nothing : state, detailsPiece(context, node, inner)], 4);
+  const upper = stack([pods, isStateBeside ? nothing : state, ownDetailsPiece(context, node, inner)], 4);
   const parts = isClosed ? nothing : partsPiece(context, node, inner);
   const options = { width, title: name, corner: row([isStateBeside ? state : nothing, controls], 8) };
   const boxed = (room: number) =>
     boxPiece(context, node, stack([within(upper, { height: room }, 0.5, 0), parts], 6), options);
   const lowest = boxed(0);
   return (height: number) => (height > lowest.height ? boxed(upper.height + height - lowest.height) : lowest);
+}
+
+/** What is reserved on a node stays when its pods lose their details. */
+function ownDetailsPiece(context: NodeContext, node: NodeBox, width: number): Piece {
+  const { isTight, level } = context;
+  const loads = node.details.filter(({ kind }) => kind === 'resource');
+  if (loads.length === 0 || level.pods === 'counts') return detailsPiece(context, node, width);
+  const details = [...new Set([...level.details, 'resource'] as const)];
+  const kept = { ...level, details, mostOfKind: Math.max(level.mostOfKind, loads.length) };
+  return stack([space(0, isTight ? 0 : 10), detailsPiece({ ...context, level: kept }, node, width)], 0);
 }
 
 /** Where the kubelet has a switch, a kube-proxy without one is left out while it is well. */

@@ -23,7 +23,7 @@ import { drawingWords } from './words.ts';
 
 const gaugeHeight = 6;
 /** Of a gauge with two levels. */
-const longGauge = { width: 440, height: 12 };
+const longGauge = { width: 440, height: 9 };
 
 /** @param most  the width at which a detail takes a second line */
 export function detailsPiece(context: Context, thing: Thing, most: number, alignment: Alignment = 0.5): Piece {
