@@ -43,9 +43,11 @@ export function wayPiece(context: NodeContext, scene: ByNodeScene, width: number
 
 export function objectsPiece(
   context: NodeContext,
-  { furtherCount = 0, language, objects }: ByNodeScene,
+  { askedDetails, furtherCount = 0, language, objects }: ByNodeScene,
   width: number,
 ): Piece {
+  // The gauges of the nodes need these rows.
+  if (context.form === 'least' && askedDetails.includes('resource')) return nothing;
   const shown =
     context.form === 'least'
       ? objects.filter(({ key }) => isPointedAt(context, key)).slice(0, 1)
