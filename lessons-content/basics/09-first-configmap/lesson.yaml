@@ -3,7 +3,7 @@ track: basics
 level: 1
 mode: learn
 prerequisites: [service-names]
-minutes: 8
+minutes: 7
 concepts: [ConfigMap, environment variables]
 skills: [configmaps]
 certs: [CKA/configuration, CKAD/configmaps]

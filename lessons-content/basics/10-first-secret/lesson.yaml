@@ -3,7 +3,7 @@ track: basics
 level: 1
 mode: learn
 prerequisites: [first-configmap]
-minutes: 9
+minutes: 8
 concepts: [Secret, environment variables]
 skills: [secrets]
 certs: [CKA/configuration, CKAD/secrets, KCNA/security]

@@ -3,7 +3,7 @@ track: basics
 level: 1
 mode: learn
 prerequisites: [first-probes]
-minutes: 9
+minutes: 8
 concepts: [requests, limits, scheduling]
 skills: [resources]
 certs: [CKAD/resource-requirements, CKA/resource-usage, KCNA/scheduling]

@@ -3,7 +3,7 @@ track: basics
 level: 1
 mode: learn
 prerequisites: [requests-and-limits]
-minutes: 8
+minutes: 7
 concepts: [Job, CronJob]
 skills: [jobs]
 certs: [CKAD/workload-types, KCNA/core-concepts]

@@ -3,7 +3,7 @@ track: basics
 level: 1
 mode: learn
 prerequisites: [first-job]
-minutes: 9
+minutes: 8
 concepts: [volume, PersistentVolumeClaim, StorageClass]
 skills: [volumes]
 certs: [CKA/volume-claims, CKAD/volumes, KCNA/storage]
