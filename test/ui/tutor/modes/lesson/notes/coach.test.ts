@@ -318,7 +318,7 @@ test.each([
   [{ kind: 'read' }, false],
 ])('in the step %j, a command that the learner was looking for counts as a hint: %s', async (lesson, isHint) => {
   const calls = await open(lesson).run(fails('kubectl rm menu', 'error'));
-  expect(calls.some((call) => call.startsWith('counts as a hint'))).toBe(isHint);
+  expect(calls.some((call) => String(call).startsWith('counts as a hint'))).toBe(isHint);
 });
 
 test.each<[object, Parts, boolean]>([
