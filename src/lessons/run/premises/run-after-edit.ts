@@ -1,13 +1,13 @@
 /** Finds the place of a saved run in its lesson, which has been edited since. */
 import type { Lesson } from '../../format/lesson/lesson.ts';
 import { releasedStepIds, stepIdsOf } from '../../format/lesson/step-after-edit.ts';
-import { lastTask } from '../../format/lesson/tasks.ts';
+import { hasGoals, lastTask, taskFor } from '../../format/lesson/tasks.ts';
 import { AT_START, adaptedTo, type SavedRun, unsolved } from '../run-state.ts';
 import { MET } from './expected-cluster.ts';
 
 export interface RunAfterEdit {
   readonly run: SavedRun;
-  /** Index of the first step whose work the learner has not finished. */
+  /** Index of the step at which a new cluster would take over. */
   readonly openStep: number;
   /** The step at which the learner left is gone. */
   readonly isMoved: boolean;
@@ -19,14 +19,11 @@ export interface RunAfterEdit {
 export function runAfterEdit(lesson: Lesson, saved: SavedRun): RunAfterEdit {
   const [before, stepIds] = [saved.stepIds ?? releasedStepIds(lesson), stepIdsOf(lesson)];
   const state = adaptedTo({ ...AT_START, ...saved.state }, before, lesson);
-  const task = lastTask(lesson);
   const hadWork = unsolved(Object.keys(saved.state.goals), saved.state).length > 0;
-  const hasWork = hadWork && unsolved(Object.keys(task.goals), state).length > 0;
-  const farthest = hasWork ? Math.min(state.farthest, task.step) : state.farthest;
+  const hasWork = hadWork && unsolved(Object.keys(lastTask(lesson).goals), state).length > 0;
+  const farthest = hasWork ? Math.min(state.farthest, lesson.steps.findLastIndex(hasGoals)) : state.farthest;
   const passed = lesson.steps.slice(0, farthest).flatMap(({ goals }) => goals);
   const added = passed.filter((goal) => !Object.hasOwn(saved.state.goals, goal));
-  const { goals = [] } = lesson.steps[farthest] ?? {};
-  const isStepSolved = goals.length > 0 && unsolved(goals, state).length === 0;
   // The premise of an earlier difference may be gone.
   const standings = Object.entries(state.standings ?? {}).map(([id, { isBegun }]) => [id, { isBegun }]);
   return {
@@ -42,8 +39,16 @@ export function runAfterEdit(lesson: Lesson, saved: SavedRun): RunAfterEdit {
         standings: Object.fromEntries(standings),
       },
     },
-    openStep: isStepSolved ? Math.min(farthest + 1, stepIds.length - 1) : farthest,
+    openStep: openStepOf(lesson, farthest, [...state.solved, ...added]),
     isMoved: before !== undefined && !stepIds.includes(before[saved.state.stepIndex] ?? ''),
     isAhead: before?.slice(0, saved.state.farthest).some((id) => stepIds.indexOf(id) > farthest) === true,
   };
+}
+
+/** One solution does the whole of a task, so an open task of several steps begins again at its first. */
+function openStepOf(lesson: Lesson, index: number, solved: readonly string[]): number {
+  const isOpen = (goal: string) => !solved.includes(goal);
+  const [task, goals = []] = [taskFor(lesson, index), lesson.steps[index]?.goals];
+  if (goals.length === 0) return index;
+  return Object.keys(task.goals).some(isOpen) ? task.step : Math.min(index + 1, lesson.steps.length - 1);
 }

@@ -59,6 +59,16 @@ test('a new task before the open one is done, and does not count as skipped', as
   expect(tutor.attempts()).toMatchObject([{ fix: 'typed', outcome: 'unaided' }]);
 });
 
+test('a task of two steps begins again at its first, because its one solution would solve both', async () => {
+  const steps = ['a', 'b'].map((id) => ({ id, goals: [id] }));
+  const { step, type } = await reopen(
+    lessonOf(write('tea'), ...steps, end),
+    'b',
+    lessonOf(write('cake'), ...steps, end),
+  );
+  expect([step, await type('ls')]).toEqual(['a', expect.stringMatching(/^menu\s+mine\n$/)]);
+});
+
 test('a last task that has another name and place is still to be done', async () => {
   const { step, view } = await reopen(
     original,
