@@ -3,7 +3,7 @@
 import { controlsOfStep } from '../../../../../lessons/format/lesson/controls.ts';
 import { OPENERS } from '../../../../../lessons/format/lesson/course.ts';
 import { splitDebrief } from '../../../../../lessons/format/lesson/debrief.ts';
-import { laterPartsAt, pictureAt } from '../../../../../lessons/format/lesson/pictures.ts';
+import { laterPartsAt, pictureAt, showsMechanism } from '../../../../../lessons/format/lesson/pictures.ts';
 import { assignmentAt, hasGoals, lastTask, taskFor, tasksOf } from '../../../../../lessons/format/lesson/tasks.ts';
 import type { LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
 import type { Moment } from '../../../../../lessons/run/moments/moment.ts';
@@ -79,11 +79,18 @@ export function focusOf(run: LessonPlay, language: Language): Focus {
     laterParts: laterPartsAt(lesson, stepIndex),
     controls: controlsOfStep(lesson, stepIndex),
     isSecret,
-    goals: state.goals,
+    goals: isBetOnMechanism(run) ? {} : state.goals,
     moments: momentsAt(run),
     showsCauses: !isSecret && (run.isSolutionShown() || hasSeenCause(run)),
     stepText: lesson.texts[language].steps[lesson.steps[stepIndex]?.id ?? ''] ?? '',
   };
+}
+
+/** The goals send their requests all the time, so `map` would show the outcome that the learner is asked to predict. */
+function isBetOnMechanism({ lesson, state }: LessonPlay): boolean {
+  const { ask, id = '' } = lesson.steps[state.stepIndex] ?? {};
+  const isOpen = ask !== undefined && !isHypothesis(ask) && state.answers[id] === undefined;
+  return isOpen && showsMechanism(lesson, state.stepIndex);
 }
 
 /** The moments of the open task. The note of a repair ends with its step; only the last one comes back beside the debrief, unless that is an opener's. */

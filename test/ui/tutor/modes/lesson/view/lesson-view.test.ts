@@ -380,6 +380,18 @@ describe('a question', () => {
   });
 });
 
+test('a lesson about a mechanism draws no result of its goals until its prediction is answered', () => {
+  const lesson = tinyLesson(
+    [
+      { id: 'bet', ask: question() },
+      { id: 'fix', goals: ['a'] },
+    ],
+    { picture: ['close-up/packet'] },
+  );
+  const drawn = (answers: RunState['answers']) => Object.keys(focusOf(runAt(lesson, { answers }), 'en').goals);
+  expect([drawn({}), drawn({ bet: 'yes' })]).toEqual([[], ['a']]);
+});
+
 describe('the frame of a step', () => {
   const debrief = '**Cause.** One.\n\n**History.** Two.';
   const ending = (texts: object) =>
