@@ -48,7 +48,7 @@ test('Enter on the first screen continues an unfinished lesson at its step, with
   expect(app.screen()).toMatch(/[▸✓] \d {2}nobody asked for pods/);
 });
 
-test('an interrupted talk continues at its step, although the steps before have fewer commands now', async () => {
+test('an interrupted talk continues at its step, and plays the rewritten steps before it in a new cluster', async () => {
   const lessons = ['first-look'];
   const app = await openWith({ 'talk.json': 'talk.json.gz', 'presentation.json': 'presentation.json' }, (folder) => ({
     lessonId: 'first-look',
@@ -56,7 +56,7 @@ test('an interrupted talk continues at its step, although the steps before have 
   }));
   await expect.poll(() => activityOf(app.tutor), { timeout: 120_000 }).toBe('resting');
   expect(app.tutor.state.lesson?.stepIndex).toBe(2);
-  expect(app.tutor.shell?.terminal.scrollback.lines.join('\n')).toContain('No resources found');
+  expect(app.tutor.shell?.terminal.scrollback.lines.join('\n')).toMatch(/web +0\/0/);
   app.press(' ');
   await app.sees('$ kubectl scale deployment web --replicas=3');
 });

@@ -5,7 +5,6 @@ import { objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { deepEqual } from '../../../sim/k8s/api/equal.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';
-import { hashText } from '../../../sim/kernel/hash.ts';
 import type { Lesson } from '../../format/lesson/lesson.ts';
 import { enter } from '../../start/prepare.ts';
 import { writtenPartOf } from '../moments/object-changes.ts';
@@ -21,12 +20,6 @@ const COMPARED_KINDS = [
 const NAMED_KINDS = ['nodes', 'namespaces', 'secrets', 'serviceaccounts'];
 /** The cluster chooses the values of these fields. */
 const CHOSEN_FIELDS = ['clusterIP', 'clusterIPs', 'nodePort', 'healthCheckNodePort', 'volumeName', 'ca.crt'];
-
-/** Changes with the ids, the commands and the goals of the steps, but not with their wording. Saved lessons contain it. */
-export function hashOfSteps(lesson: Lesson): string {
-  const steps = lesson.steps.map(({ id, goals }, index) => [id, goals, followedCommandsAt(lesson, index)]);
-  return hashText(JSON.stringify(steps)).toString(16);
-}
 
 /**
  * Further objects and files of the learner do not matter.

@@ -1,7 +1,7 @@
 /** Saves an open lesson with its cluster soon after each action of the learner, so that nothing is lost when the learner leaves. */
 import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
 import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
-import { hashOfSteps } from '../../../../lessons/run/premises/cluster-fit.ts';
+import { hashOfSteps } from '../../../../lessons/run/script/hash-of-steps.ts';
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import { hashText } from '../../../../sim/kernel/hash.ts';
 import type { LessonFile, SavedLesson } from './saved-lesson.ts';

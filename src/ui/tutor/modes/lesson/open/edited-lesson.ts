@@ -2,9 +2,9 @@
 import type { Lesson } from '../../../../../lessons/format/lesson/lesson.ts';
 import { savedNameOf } from '../../../../../lessons/format/lesson/saved-name.ts';
 import { stepIdsOf } from '../../../../../lessons/format/lesson/step-after-edit.ts';
-import { fitsStep, hashOfSteps } from '../../../../../lessons/run/premises/cluster-fit.ts';
 import { addOwnFiles, playStepsBefore } from '../../../../../lessons/run/premises/expected-cluster.ts';
 import { runAfterEdit } from '../../../../../lessons/run/premises/run-after-edit.ts';
+import { hashOfSteps } from '../../../../../lessons/run/script/hash-of-steps.ts';
 import { addNewFiles } from '../../../../../lessons/start/new-files.ts';
 import { hashOfWorld } from '../../../saving/clusters/cluster-saver.ts';
 import { copyToSandbox, type OpenedLesson, type SavedLesson } from '../../../saving/clusters/saved-lesson.ts';
@@ -25,6 +25,7 @@ export async function continueAfterEdit(
   if (isKept || !(hasOldCluster || (await hasOtherSteps(lesson, left.lesson))))
     return { left, edit: { hasOldCluster } };
 
+  const { fitsStep } = await import('../../../../../lessons/run/premises/cluster-fit.ts');
   const { isAhead, isMoved, openStep, run } = runAfterEdit(lesson, left.lesson.run);
   const { world: expected } = (await begin(lesson, left.lesson.seed)).prepared;
   await playStepsBefore(lesson, openStep, expected);

@@ -1,7 +1,8 @@
 /** Continues an interrupted talk whose lesson may have been edited since. If its cluster no longer fits, the earlier beats are played in a new one. */
 import type { Lesson } from '../../../../../lessons/format/lesson/lesson.ts';
-import { fitsStep, hashOfSteps } from '../../../../../lessons/run/premises/cluster-fit.ts';
+import { fitsStep } from '../../../../../lessons/run/premises/cluster-fit.ts';
 import { playStepsBefore } from '../../../../../lessons/run/premises/expected-cluster.ts';
+import { hashOfSteps } from '../../../../../lessons/run/script/hash-of-steps.ts';
 import type { Files } from '../../../../../platform/files.ts';
 import type { World } from '../../../../../sim/cluster/world.ts';
 import { hashOfWorld } from '../../../saving/clusters/cluster-saver.ts';
