@@ -27,8 +27,10 @@ steps:
   - { id: read }
   - id: apply
     controls: [{ at: file/cache.yaml, en: Apply, es: Aplicar, run: kubectl apply -f cache.yaml }]
-  - { id: differ, premise: applied }
-  - { id: again, premise: differs }
+  - { id: differ, premise: applied, controls: [] }
+  - id: again
+    premise: differs
+    controls: [{ at: file/cache.yaml, en: Apply, es: Aplicar, run: kubectl apply -f cache.yaml }]
   - id: write
     controls: []
     picture: [file/web.yaml, pod/web, containers]

@@ -28,7 +28,9 @@ const longGauge = { width: 440, height: 9 };
 /** @param most  the width at which a detail takes a second line */
 export function detailsPiece(context: Context, thing: Thing, most: number, alignment: Alignment = 0.5): Piece {
   const { picked } = context.scene.attention;
-  const { leftOut, shown } = detailsAt(thing, context.level, ({ name, value }) => picked.includes(`${name}=${value}`));
+  const comesFirst = ({ health = 'unrevealed', name, value }: Detail) =>
+    picked.includes(`${name}=${value}`) || isTrouble({ health });
+  const { leftOut, shown } = detailsAt(thing, context.level, comesFirst);
   const pieces = shown.map((detail, index) =>
     detailPiece(context, detail, {
       most,
