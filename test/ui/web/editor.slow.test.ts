@@ -170,8 +170,11 @@ inBrowser(
     await learner.taps('Next step');
     await page.locator('.usable', { hasText: 'kubectl apply -f' }).tap();
     await learner.sees(/\$ kubectl apply -f $/);
-    await page.locator('.prompt textarea').fill('next');
-    await learner.press('Enter');
+    for (const text of ['The file and the pod are two things', 'Only the file has changed', 'after this pattern']) {
+      await page.locator('.prompt textarea').fill('next');
+      await learner.press('Enter');
+      await learner.sees(text);
+    }
     await page.locator('.prompt textarea').blur();
 
     await learner.taps('Start from this');

@@ -20,6 +20,7 @@ import {
   shop,
   thing,
   tier,
+  visitor,
 } from '../../pictures/scene/samples.ts';
 import { expectGolden } from '../golden.ts';
 
@@ -66,6 +67,13 @@ describe('more room shows more', () => {
     const scene = byOwner([group([tier({ owners: [owner('Deployment', 'web', many)] })])]);
     expect(drawn(scene, 6)).toMatch(/✗ p20.*\+ ●×36/);
     expect(drawn(scene, 1)).toBe('Deployment web ●×39 ✗ CrashLoopBackOff');
+  });
+
+  test('a visitor that has sent nothing yet has a row in its card, from which its wire leaves', () => {
+    const [client, web] = [visitor([], { request: '', word: '' }), thing('service', 'Service', 'web')];
+    const groups = [group([tier({ services: [web], pods: pods([pod('web')]) })], { visitors: [client] })];
+    const scene = byOwner(groups, { links: [link('traffic', client, web)] });
+    expect(drawn(scene, 14, { width: 118 })).toMatch(/│ +├─+▸ \( Service web/);
   });
 
   test('details that are left out are counted, and a picked label stays', () => {

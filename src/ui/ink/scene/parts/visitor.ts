@@ -75,11 +75,13 @@ export function visitorRows(visitor: Visitor, width: number): Phrase[] {
 
 /** @param width  of its inside */
 export function visitorCard(visitor: Visitor, brush: Brush, width: number): Block {
+  const rows = visitorRows(visitor, width);
   const card = boxed({
     edge: edgeOf(itself(visitor), brush.scene),
     title: visitorName(visitor, brush, true),
     corner: controlsOn(visitor, brush),
-    inside: lines(visitorRows(visitor, width)),
+    // Its wire leaves from the first row inside, also before its first request.
+    inside: lines(rows.length > 0 ? rows : [padded([], width)]),
   });
   return keyed(visitor.key, card);
 }

@@ -23,7 +23,7 @@ const en = {
 const es: typeof en = {
   shortStates: shortStates.es,
   picks: 'elige',
-  wants: 'quiere',
+  wants: 'pide',
   noPods: 'sin pods',
   more: (count) => `+${count} más`,
   switchOff: 'parar',
