@@ -67,7 +67,7 @@ steps:
   - id: copies
     premise: linked
     picture: [configmap/today, deployment/web]
-    controls: [deployment/web, { at: configmap/today, en: Flan, es: Flan, run: sh wednesday.sh }]
+    controls: [pods/app=web, { at: configmap/today, en: Flan, es: Flan, run: sh wednesday.sh }]
   - { id: debrief, controls: [] }
 goals:
   created: { object: { target: configmap/today, path: data.SPECIAL, equals: cheesecake }, stableFor: 0s }
