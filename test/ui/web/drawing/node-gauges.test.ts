@@ -22,7 +22,7 @@ test.each([
     attention: { ...noAttention, changed: [menu.key] },
   });
   const { frames, shapes } = drawByNode(scene, room);
-  const chips = [...frames, ...shapes].flatMap((shape) => shape.chips);
+  const chips = [...frames, ...shapes].flatMap((shape) => shape.chips ?? []);
   const shares = chips.filter(({ kind }) => kind === 'level').map(({ width }) => width / (chips[0]?.width ?? 0));
   expect(shares).toEqual([0.5, 0.1, 0.5, 0.1].map((share) => expect.closeTo(share)));
 });
