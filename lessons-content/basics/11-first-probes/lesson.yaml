@@ -34,7 +34,7 @@ world:
 picture: [pod/visitor, service/menu, probes]
 controls:
   - { at: pod/menu-1, en: Make unready, es: Quitar Ready, run: "kubectl exec menu-1 -- rm /tmp/ready" }
-  - { at: pod/menu-1, en: Make ready, es: Dar Ready, run: "kubectl exec menu-1 -- touch /tmp/ready" }
+  - { at: pod/menu-1, en: Restore, es: Reponer, run: "kubectl exec menu-1 -- touch /tmp/ready" }
   - { at: pod/menu-2, en: Hang, es: Colgar, run: "kubectl exec menu-2 -- pkill -STOP menu" }
 premises:
   serving: { like: { target: pod/menu-1, ready: true }, and: [{ like: { target: pod/menu-2, ready: true } }] }

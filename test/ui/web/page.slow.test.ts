@@ -535,7 +535,7 @@ inBrowser('the embed of first-probes makes a pod unready and ready, and hangs on
   await sees(allPass);
   await presses('Make unready');
   await sees('not Ready');
-  await presses('Make ready');
+  await presses('Restore');
   await sees(allPass);
   await presses('Hang');
   await sees(/liveness[^a-z]*fails/);

@@ -113,6 +113,7 @@ test('in rolling-update, the versions mix, and no visit fails, also with the bro
 test('in first-probes, visits to the website fail only in the rollout without a probe', VARIATION, async () => {
   const lesson = lessons.find(({ id }) => id === 'first-probes')!;
   const { run } = await playSteps(lesson, lesson.steps.length, 15);
+  // Its log begins before the lesson, while the website starts.
   const visits = (await play(run, ['kubectl logs customer'])).trim().split('\n');
-  expect(visits.map((line) => (line === 'Cafe Luna' ? '■' : '✗')).join('')).toMatch(/^■+✗{5,10}■+$/);
+  expect(visits.map((line) => (line === 'Cafe Luna' ? '■' : '✗')).join('')).toMatch(/^✗*■+✗{5,10}■+$/);
 });
