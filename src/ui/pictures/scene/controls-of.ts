@@ -5,7 +5,7 @@ import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import type { PictureControl } from '../controls/control.ts';
 import { deletionOf, replicasOf } from '../controls/objects.ts';
 import { switchOf } from '../controls/switches.ts';
-import { isPod } from '../facts/pods/ages.ts';
+import { isPod } from '../facts/ages.ts';
 import type { Thing } from '../facts/thing.ts';
 import type { Subject } from '../subject/subject.ts';
 import { workloadsNamed } from '../subject/workloads.ts';

@@ -7,7 +7,7 @@ import { findKind } from '../../../../sim/k8s/api/kinds.ts';
 import type { KubeObject } from '../../../../sim/k8s/api/types.ts';
 import { targetOf, textAt, valuesAt } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
-import { isRecent, secondsSince } from '../pods/ages.ts';
+import { isRecent, secondsSince } from '../ages.ts';
 import { broken, type Detail, emptyPlace, good, isFault, type State, unrevealed, warning, working } from '../thing.ts';
 import { excerptOf } from './excerpt.ts';
 import { usersOf } from './references.ts';

@@ -10,7 +10,7 @@ import { all, targetOf } from '../../subject/objects.ts';
 import { serviceNamed } from '../../subject/services.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { isOfSystem, podsOfEntry, topOwnerOf, workloadKindOf } from '../../subject/workloads.ts';
-import { oldestFirst, secondsSince } from '../pods/ages.ts';
+import { oldestFirst, secondsSince } from '../ages.ts';
 import { urlOfVariable } from './callees.ts';
 import { endsOf, recentWays, samplesOf, senderOf, targetsOfWay } from './requests.ts';
 import { hasName, isName, isRoute, isService, targetsOfUrl } from './routes.ts';

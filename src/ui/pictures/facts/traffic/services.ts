@@ -9,7 +9,7 @@ import { MomentMemo } from '../../subject/moment-memo.ts';
 import { all, named, targetOf } from '../../subject/objects.ts';
 import { serviceNamed } from '../../subject/services.ts';
 import { ownerOf, podsOfEntry, templateOf, workloadsIn } from '../../subject/workloads.ts';
-import { secondsSince } from '../pods/ages.ts';
+import { secondsSince } from '../ages.ts';
 
 export interface Endpoint {
   readonly ip: string;

@@ -8,7 +8,7 @@ import { hasFailed } from '../../../../sim/cluster/observe/requests/ways.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { targetOf } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
-import { isPod } from '../pods/ages.ts';
+import { isPod } from '../ages.ts';
 import { broken, good, type Link, type Pod, type State, type Thing, type Trip, unrevealed, warning } from '../thing.ts';
 import { calleesOf } from './callees.ts';
 import type { Caller } from './callers.ts';

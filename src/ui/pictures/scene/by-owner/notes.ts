@@ -3,7 +3,7 @@ import { shortName } from '../../../../lessons/run/moments/target.ts';
 import type { Pod as ApiPod } from '../../../../sim/k8s/api/types.ts';
 import { podView } from '../../../cluster/cluster-view.ts';
 import type { Health } from '../../../words/health.ts';
-import { isRecent } from '../../facts/pods/ages.ts';
+import { isRecent } from '../../facts/ages.ts';
 import { hasJustRestarted } from '../../facts/pods/details.ts';
 import { hasNoPower } from '../../facts/pods/pod-state.ts';
 import { podWords } from '../../facts/pods/words.ts';

@@ -1,13 +1,14 @@
 /** How long ago something has happened in the cluster. */
-import { podDeletionsOf } from '../../../../sim/cluster/observe/deletions.ts';
-import { storedObject } from '../../../../sim/cluster/observe/revisions.ts';
-import { type World, wallMs } from '../../../../sim/cluster/world.ts';
-import type { KubeObject, Pod } from '../../../../sim/k8s/api/types.ts';
-import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
-import { SECOND } from '../../../../sim/lib/units.ts';
-import { keyOf } from '../../subject/pods.ts';
-import { commandOfStep, type Subject } from '../../subject/subject.ts';
-import { hadFiles, lostSeconds } from '../objects/files.ts';
+
+import { hadFiles, lostSeconds } from 'objects/files.ts';
+import { podDeletionsOf } from '../../../sim/cluster/observe/deletions.ts';
+import { storedObject } from '../../../sim/cluster/observe/revisions.ts';
+import { type World, wallMs } from '../../../sim/cluster/world.ts';
+import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
+import { SECOND } from '../../../sim/lib/units.ts';
+import { keyOf } from '../subject/pods.ts';
+import { commandOfStep, type Subject } from '../subject/subject.ts';
 
 /** Pods and other objects may take this long to come or go before they count as waiting. */
 const patienceSeconds = 10;
