@@ -1,20 +1,10 @@
 /** How long ago something has happened in the cluster. */
 
-import { hadFiles, lostSeconds } from 'objects/files.ts';
-import { podDeletionsOf } from '../../../sim/cluster/observe/deletions.ts';
-import { storedObject } from '../../../sim/cluster/observe/revisions.ts';
 import { type World, wallMs } from '../../../sim/cluster/world.ts';
 import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
-import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
-import { SECOND } from '../../../sim/lib/units.ts';
-import { keyOf } from '../subject/pods.ts';
-import { commandOfStep, type Subject } from '../subject/subject.ts';
 
 /** Pods and other objects may take this long to come or go before they count as waiting. */
 const patienceSeconds = 10;
-/** A deleted pod keeps its place for this long. */
-const goneSeconds = 10;
-const mostGone = 12;
 
 /** @returns NaN without a time */
 export function secondsSince({ kernel }: World, time: string | undefined): number {
@@ -34,45 +24,4 @@ export function oldestFirst({ metadata: a }: KubeObject, { metadata: b }: KubeOb
 
 export function isPod(object: KubeObject | undefined): object is Pod {
   return object?.kind === 'Pod';
-}
-
-/** Whether the API no longer has this pod. */
-export function isDeleted({ kernel }: World, pod: Pod): boolean {
-  const deletion = podDeletionsOf(kernel.state).get(keyOf(pod));
-  return deletion?.end !== undefined && deletion.object.uid === pod.metadata.uid;
-}
-
-/** The deletions of pods that have ended in the last seconds, oldest first. */
-export function deletionsWithin({ kernel, now }: World, seconds: number) {
-  return [...podDeletionsOf(kernel.state).values()].filter(({ end }) => end && now - end.at < seconds * SECOND);
-}
-
-const lastGone = memoizeLast<Pod[]>();
-
-/**
- * The last versions of the pods that were deleted a moment ago, unless a new pod has taken the name.
- * Where files are the subject, a pod stays as long as it names the files that it has lost.
- * In a lesson that teaches, those that the last command has deleted stay until the next command or step, so that a slow reader sees them too.
- * There are none while the cause is secret, and none that the lesson's set-up has deleted.
- */
-export function justDeletedPods(subject: Subject): Pod[] {
-  const { entries, focus, world } = subject;
-  if (focus?.isSecret) return [];
-  const { state } = world.kernel;
-  const seconds = (world.now - (focus?.beganAtUs ?? 0)) / SECOND;
-  const forFiles = entries.includes('volumes') ? lostSeconds : 0;
-  const changed = focus?.lesson.mode === 'learn' ? commandOfStep(subject)?.changed : undefined;
-  return lastGone([state, state.steps, state.now, seconds, forFiles, changed, changed?.size], () =>
-    deletionsWithin(world, seconds)
-      .filter(({ end, object: { name, namespace, uid } }) => {
-        const age = (world.now - (end?.at ?? 0)) / SECOND;
-        const isOfCommand = uid !== undefined && changed?.get(`pod/${namespace}/${name}`)?.object?.uid === uid;
-        return age < goneSeconds || isOfCommand || (age < forFiles && hadFiles(world, uid));
-      })
-      .slice(-mostGone)
-      .flatMap(({ object: { name, namespace } }) => {
-        const stored = storedObject(state, `pod/${namespace}/${name}`);
-        return stored?.isDeleted && isPod(stored.object) ? stored.object : [];
-      }),
-  );
 }

@@ -1,8 +1,8 @@
 /** Chooses what a scene draws, in either arrangement. */
 
 import { fullTarget } from '../../../lessons/run/moments/target.ts';
-import { justDeletedPods } from '../facts/ages.ts';
 import { usersOf } from '../facts/objects/references.ts';
+import { justDeletedPods } from '../facts/pods/deleted.ts';
 import type { DetailKind } from '../facts/thing.ts';
 import { urlOfVariable } from '../facts/traffic/callees.ts';
 import { hasName, isService, targetsOfUrl } from '../facts/traffic/routes.ts';

@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest';
 import { boot, enter } from '../../../../src/lessons/start/prepare.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
-import { justDeletedPods } from '../../../../src/ui/pictures/facts/ages.ts';
 import { accessOf } from '../../../../src/ui/pictures/facts/objects/access.ts';
 import { objectThingOf } from '../../../../src/ui/pictures/facts/objects/object-of.ts';
 import { chainOf, usesOf } from '../../../../src/ui/pictures/facts/objects/references.ts';
 import { linksOfUse } from '../../../../src/ui/pictures/facts/objects/use-links.ts';
+import { justDeletedPods } from '../../../../src/ui/pictures/facts/pods/deleted.ts';
 import { podOf } from '../../../../src/ui/pictures/facts/pods/pod-of.ts';
 import type { Detail, Thing } from '../../../../src/ui/pictures/facts/thing.ts';
 import type { Focus } from '../../../../src/ui/pictures/subject/focus.ts';

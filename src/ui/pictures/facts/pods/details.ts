@@ -8,9 +8,10 @@ import { podView } from '../../../cluster/cluster-view.ts';
 import type { Health } from '../../../words/health.ts';
 import { neutraliseLine } from '../../../words/line.ts';
 import type { Subject } from '../../subject/subject.ts';
-import { isDeleted, secondsSince } from '../ages.ts';
+import { secondsSince } from '../ages.ts';
 import { usedDetailsOf } from '../objects/object-of.ts';
 import type { Detail, DetailKind } from '../thing.ts';
+import { isDeleted } from './deleted.ts';
 import { probesOf } from './probes.ts';
 import { podWords } from './words.ts';
 

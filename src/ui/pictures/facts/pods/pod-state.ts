@@ -7,8 +7,9 @@ import type { World } from '../../../../sim/cluster/world.ts';
 import type { Pod as ApiPod } from '../../../../sim/k8s/api/types.ts';
 import { podView } from '../../../cluster/cluster-view.ts';
 import type { Subject } from '../../subject/subject.ts';
-import { isDeleted, isRecent, secondsSince } from '../ages.ts';
+import { isRecent, secondsSince } from '../ages.ts';
 import { broken, emptyPlace, good, type Pod, warning, working } from '../thing.ts';
+import { isDeleted } from './deleted.ts';
 import { podWords } from './words.ts';
 
 type PodState = Pick<Pod, 'health' | 'isMissing' | 'isUnreported' | 'lifecycle' | 'word'>;

@@ -7,8 +7,9 @@ import { neutraliseLine } from '../../../words/line.ts';
 import { all, textsAt } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { templateOf, type WorkloadObject, workloadsIn } from '../../subject/workloads.ts';
-import { deletionsWithin, oldestFirst } from '../ages.ts';
+import { oldestFirst } from '../ages.ts';
 import type { Revision } from '../thing.ts';
+import { deletionsWithin } from './deleted.ts';
 
 const hueCount = 4;
 /** The visitor's strip may have answers of a pod for this long after its end. */

@@ -5,7 +5,7 @@ import type { Pod as ApiPod } from '../../../../sim/k8s/api/types.ts';
 import { contains, parseCidr, parseIp } from '../../../../sim/lib/address.ts';
 import { all, targetOf } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
-import { justDeletedPods } from '../ages.ts';
+import { justDeletedPods } from '../pods/deleted.ts';
 import { podOf } from '../pods/pod-of.ts';
 import { broken, type Pod } from '../thing.ts';
 import { endpointsOf } from './services.ts';

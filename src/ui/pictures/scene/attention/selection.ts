@@ -4,7 +4,7 @@ import { objectsOf, untilChanged } from '../../../../sim/cluster/observe/objects
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import { findKind } from '../../../../sim/k8s/api/kinds.ts';
 import { formatSelector, matchesSelector } from '../../../../sim/k8s/api/selector.ts';
-import { justDeletedPods } from '../../facts/ages.ts';
+import { justDeletedPods } from '../../facts/pods/deleted.ts';
 import type { Thing } from '../../facts/thing.ts';
 import type { LastCommand, Selection } from '../../subject/last-command.ts';
 import { targetOf } from '../../subject/objects.ts';

@@ -3,10 +3,10 @@
 import { fullTarget } from '../../../../lessons/run/moments/target.ts';
 import type { Pod as ApiPod, ReplicaSet } from '../../../../sim/k8s/api/types.ts';
 import { isPart } from '../../../cluster/cluster-map.ts';
-import { justDeletedPods } from '../../facts/ages.ts';
 import { objectThingOf } from '../../facts/objects/object-of.ts';
 import { chainOf, usesOf } from '../../facts/objects/references.ts';
 import { isBuilding } from '../../facts/objects/status.ts';
+import { justDeletedPods } from '../../facts/pods/deleted.ts';
 import { ownerThingOf } from '../../facts/pods/owner-of.ts';
 import { noPods, type Thing } from '../../facts/thing.ts';
 import { calleesOf } from '../../facts/traffic/callees.ts';

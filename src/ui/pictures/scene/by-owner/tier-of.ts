@@ -2,10 +2,11 @@
 import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import { storedObject } from '../../../../sim/cluster/observe/revisions.ts';
 import { neutraliseLine } from '../../../words/line.ts';
-import { justDeletedPods, oldestFirst } from '../../facts/ages.ts';
+import { oldestFirst } from '../../facts/ages.ts';
 import { objectThingOf } from '../../facts/objects/object-of.ts';
 import { absenceOf } from '../../facts/objects/status.ts';
 import { objectWordsIn } from '../../facts/objects/words.ts';
+import { justDeletedPods } from '../../facts/pods/deleted.ts';
 import { ownerThingOf } from '../../facts/pods/owner-of.ts';
 import { podsOf, podThingsOf } from '../../facts/pods/pod-of.ts';
 import { emptyPlace, noPods, type Owner, type Pod, type Thing } from '../../facts/thing.ts';
