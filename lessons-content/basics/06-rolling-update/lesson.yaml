@@ -39,7 +39,11 @@ steps:
   - { id: see, premise: old }
   - { id: meanwhile, premise: old, ask: { options: [errors, switch, both], answer: both, observeAt: update } }
   - { id: update, premise: old }
-  - { id: crash, premise: updated, ask: { options: [all, returns, stops], answer: stops, observeAt: broken } }
+  - id: crash
+    premise: updated
+    ask: { options: [all, returns, stops], answer: stops, observeAt: broken }
+    # A presentation has paused in the middle of the rollout.
+    waitFor: { objects: { kind: pods, selector: app=menu, where: { spec: { containers: [{ image: "cafe/menu:1.0" }] } }, count: 0 }, stableFor: 6s }
   - { id: broken, premise: updated }
   - { id: back, premise: stuck }
   - id: release

@@ -105,7 +105,7 @@ test.each([['grand-opening', 'night', /^(booked ){10}$/m]])(
 
 test('in rolling-update, the versions mix, and no visit fails, also with the broken version', async () => {
   const lesson = lessons.find(({ id }) => id === 'rolling-update')!;
-  const { run } = await playSteps(lesson, lesson.steps.findIndex(({ id }) => id === 'back') + 1);
+  const { run } = await playSteps(lesson, lesson.steps.findIndex(({ id }) => id === 'back') + 1, 15);
   const visits = (await play(run, ['kubectl logs visitor'])).trim().split('\n');
   expect(visits.map((line) => /^Menu (\d)/.exec(line)?.[1] ?? '✗').join('')).toMatch(/^1+2+1[12]+2$/);
 });
