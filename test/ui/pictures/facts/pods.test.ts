@@ -145,3 +145,15 @@ test('of many pods a box lists some, and among them those in trouble', () => {
   ]);
   expect(total).toBe(1_000);
 });
+
+test('a deleted pod of a server is leaving until it is gone, although kubectl prints Completed at its end', async () => {
+  const { pod, run, type, world } = await open();
+  await run('kubectl run web --image=nginx:1.27');
+  await type('kubectl delete pod web --wait=false');
+  const seen = new Set<string>();
+  for (; podsOfEntry(world, 'pod/web').length > 0; world.advance(20_000)) {
+    const phase = podsOfEntry(world, 'pod/web')[0]?.status?.phase;
+    seen.add(`${phase} ${(await pod('pod/web')).lifecycle}`);
+  }
+  expect([...seen].filter((each) => each.startsWith('Succeeded'))).toEqual(['Succeeded leaving']);
+});

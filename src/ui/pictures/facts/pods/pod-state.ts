@@ -55,13 +55,15 @@ export function hasNoPower({ focus, world }: Subject, machine: string): boolean 
 }
 
 /** What `kubectl get pods` prints. A pod that has only just begun to start or to stop is no fault, unless the scheduler has refused it. */
-function reportedStateOf({ language, world }: Subject, pod: ApiPod): PodState {
+function reportedStateOf({ focus, language, world }: Subject, pod: ApiPod): PodState {
   const { health, node, state } = podView(pod);
   const { creationTimestamp, deletionTimestamp } = pod.metadata;
   const { notReady } = podWords[language];
-  if (state === 'Terminating') {
+  // For its last second, a server's pod is printed as Completed or Error, which a picture would show as a finished or a failed one.
+  const hasEnded = isOver(pod) && deletionTimestamp !== undefined && pod.spec.restartPolicy === 'Always';
+  if (state === 'Terminating' || (hasEnded && !focus?.isSecret)) {
     const isStuck = secondsSince(world, deletionTimestamp) > 0 && !isRecent(world, deletionTimestamp);
-    return { lifecycle: 'leaving', health: isStuck ? 'warning' : 'off', word: state };
+    return { lifecycle: 'leaving', health: isStuck ? 'warning' : 'off', word: 'Terminating' };
   }
   if (health === 'good')
     return isAbandoned(pod) ? { lifecycle: 'unready', ...warning(notReady) } : { lifecycle: 'ready', ...good('Ready') };
