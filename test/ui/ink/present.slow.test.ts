@@ -138,13 +138,17 @@ describe('a talk', () => {
   test('the back key turns back page by page, also into the step before', VARIATION, async () => {
     const talk = await give('en');
     talk.resize(40, 10);
-    await talk.goTo('kubectl only handed in');
-    const pages = (await talk.goTo('Cause.')).slice(0, -1).map((screen) => screen.split('\n').slice(0, -1));
-    expect(pages.length).toBeGreaterThan(1);
+    await talk.goTo('Cause.');
+    const pages = (await talk.goTo('difference')).slice(0, -1).map((screen) => screen.split('\n').slice(0, -1));
+    expect(pages.length).toBeGreaterThan(0);
     for (const page of pages.toReversed()) {
       talk.press('left');
       await talk.sees(page.findLast((line) => line.trim() !== '') ?? '');
     }
+    talk.press('left');
+    await expect
+      .poll(() => lesson.steps[talk.tutor.state.lesson?.stepIndex ?? 0]?.id, { timeout: 120_000 })
+      .toBe('chain');
   });
 
   test('guesses of the room stand below their option in any order, and the notes have the number on the wall', async () => {
