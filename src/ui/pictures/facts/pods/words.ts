@@ -27,7 +27,7 @@ type PodWords = typeof english;
 
 const spanish: PodWords = {
   notReady: 'sin Ready',
-  notRunning: 'caído',
+  notRunning: 'detenido',
   stillRuns: 'aún en marcha',
   staticPod: 'static pod',
   noPower: 'sin corriente',
