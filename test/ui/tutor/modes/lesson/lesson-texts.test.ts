@@ -176,7 +176,7 @@ test('the end counts skipped questions but no unmarked one and no prediction, an
   const steps = [{}, guess, ...[...'abcd'].map((id) => ({ id, ask: { evidence: ['0/0'] } }))];
   const answers = { a: { isRight: true }, b: { isRight: false }, c: {}, guess: { isRight: false } };
   expect(ending({ answers }, { steps: [guess] })).toBe('');
-  expect(ending({ answers }, { steps })).toBe('**This time.** Right answers: 1\u00a0of\u00a03.');
+  expect(ending({ answers }, { steps })).toBe('**This time.** Right diagnoses: 1\u00a0of\u00a03.');
   const own = [solved('tiny', { track: 'mine' })];
   expect([ending({}, {}, own), ending({}, { demo: {} }, own)]).toEqual([
     '**This time.** **mine 1\u00a0of\u00a01.**',

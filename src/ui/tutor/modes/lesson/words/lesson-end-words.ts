@@ -9,7 +9,7 @@ const en = {
   withWhy: 'You typed the fix yourself, after `why`.',
   offered: 'The lesson gave you the commands.',
   solution: 'You used the solution, or skipped a task.',
-  answers: (right: number, asked: number) => `Right answers: ${right} of ${asked}.`,
+  answers: (right: number, asked: number) => `Right diagnoses: ${right} of ${asked}.`,
   /** @param others  how many more skills come back */
   comesBack: (skill: string, others: number, isTomorrow: boolean) =>
     `“${skill}”${others > 0 ? ` and ${others} more come` : ' comes'} back ${
@@ -25,7 +25,7 @@ const es: typeof en = {
   withWhy: 'Escribiste tú el arreglo, después de `why`.',
   offered: 'La lección te dio los comandos.',
   solution: 'Usaste la solución o te saltaste una tarea.',
-  answers: (right, asked) => `Respuestas correctas: ${right} de ${asked}.`,
+  answers: (right, asked) => `Diagnósticos correctos: ${right} de ${asked}.`,
   comesBack: (skill, others, isTomorrow) =>
     `«${skill}»${others > 0 ? ` y ${others} más vuelven` : ' vuelve'} ${
       isTomorrow ? 'mañana, como ejercicio corto' : 'en tu práctica diaria'

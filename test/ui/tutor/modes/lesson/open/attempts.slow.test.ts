@@ -101,7 +101,7 @@ describe('a lesson', () => {
     ]);
     expect(progress().lessons[lesson.id]).toMatchObject({ done: true, unaided: [], streak: 0 });
     expect(run.view('en').text).toContain(
-      'The lesson gave you the commands. Right answers: 0\u00a0of\u00a01. “See what runs, and scale it” comes back as a short exercise tomorrow. **First steps 1\u00a0of\u00a021.**',
+      'The lesson gave you the commands. Right diagnoses: 0\u00a0of\u00a01. “See what runs, and scale it” comes back as a short exercise tomorrow. **First steps 1\u00a0of\u00a021.**',
     );
   });
 
@@ -110,7 +110,7 @@ describe('a lesson', () => {
     expect(attempts()).toMatchObject([{ outcome: 'unaided', fix: 'typed' }]);
     expect(progress().lessons[lesson.id]?.unaided).toEqual([1]);
     expect(run.view('es').text).toContain(
-      'Escribiste tú el arreglo, sin ayuda. Respuestas correctas: 1\u00a0de\u00a01.',
+      'Escribiste tú el arreglo, sin ayuda. Diagnósticos correctos: 1\u00a0de\u00a01.',
     );
   });
 
