@@ -11,6 +11,8 @@ apiVersion: v1
 kind: Pod
 metadata:
   name: db
+  labels:
+    run: db
 spec:
   containers:
   - name: db

@@ -184,6 +184,16 @@ test('the files on a volume outlive a pod, and its own files go with it', async 
   expect(gone('pod/app', 'volumes')).toEqual([]);
 });
 
+test('a restart loses the changes to a file of the image, and not the file', async () => {
+  const { inPod, run } = await open();
+  const page = '/usr/share/nginx/html/index.html';
+  await run('kubectl run web --image=nginx:1.27');
+  await run(`kubectl exec web -- sh -c 'echo Luna > ${page}'`);
+  expect(inPod('web', 'file')).toEqual([`${page}=Luna`]);
+  await run('kubectl exec web -- nginx -s stop');
+  expect(inPod('web', 'file')).toEqual([`${page} (changes lost)`]);
+});
+
 test('a claim that is not bound leads to the volume that it is meant for, without a link', async () => {
   const { line, links, run, subject } = await open();
   const data = (kind: string, spec: string) =>
@@ -248,7 +258,7 @@ test('a manifest says how it differs from the object that was made of it', async
   const file = 'file/web.yaml';
   expect(line(file)).toBe('web.yaml?: not there yet');
   await type(`echo 'image: nginx' > web.yaml`);
-  expect(line(file)).toBe('web.yaml: is no valid manifest');
+  expect(line(file)).toBe('web.yaml: not a valid manifest');
   await type('kubectl run web --image=nginx:1.27 --dry-run=client -o yaml > web.yaml');
   expect([line(file), links([file])]).toEqual(['web.yaml: not applied; kind=Pod; name=web; image=nginx:1.27', []]);
   await run('kubectl apply -f web.yaml');

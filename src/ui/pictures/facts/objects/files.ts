@@ -99,8 +99,10 @@ export function fileDetailsOf({ language, world }: Subject, pod: Pod): Detail[] 
   );
   const seen = [...files.map(({ holder, path }) => ({ holder, path, seenUs: world.now })), ...lost];
   if (seen.length > 0 || seenFiles.get(world)?.has(uid)) remember(seenFiles, world, uid, seen.slice(0, mostRemembered));
+  // After a restart, the image may have a file of its own at that path.
+  const word = containers.length > 0 ? words.changesLost : words.gone;
   const gone = lost.map(
-    ({ path }): Detail => ({ kind: 'file', name: endOfPath(path), value: '', word: words.gone, health: 'off' }),
+    ({ path }): Detail => ({ kind: 'file', name: endOfPath(path), value: '', word, health: 'off' }),
   );
   return firstRows([...rowsOf(world, files, hasSecret(pod)), ...gone], words);
 }
