@@ -37,6 +37,7 @@ steps:
     controls: []
     picture: [pod/client, service/web, addresses]
     goals: [exposed]
+    shortCuts: { recreate: right }
     solution: ["kubectl expose deployment web --port=80 --target-port=8080"]
     decoys: [["kubectl expose deployment web --port=80"], ["kubectl expose deployment menu --name=web --port=80 --target-port=5000"]]
   - { id: endpoints, premise: [web, client], picture: [pod/client, service/web, labels] }

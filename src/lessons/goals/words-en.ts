@@ -62,7 +62,7 @@ export const english = {
   oneUnanswered: 'A request got no answer.',
   failed: 'The request fails.',
   answered: (status: number) => `The answer is HTTP ${status}.`,
-  otherPage: 'The answer is a different page.',
+  otherPage: 'The page says something else.',
   share: (seen: number) => `${seen} % of the requests get that page.`,
   mayNot: 'The API server forbids it.',
   may: 'The API server still allows it.',

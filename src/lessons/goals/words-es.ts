@@ -53,7 +53,7 @@ export const spanish: Words = {
   oneUnanswered: 'Una petición quedó sin respuesta.',
   failed: 'La petición falla.',
   answered: (status) => `La respuesta es HTTP ${status}.`,
-  otherPage: 'La respuesta es otra página.',
+  otherPage: 'La página dice otra cosa.',
   share: (seen) => `El ${seen} % de las peticiones recibe esa página.`,
   mayNot: 'El API server lo prohíbe.',
   may: 'El API server todavía lo permite.',

@@ -42,7 +42,7 @@ const REACH = 'reach: { from: pod/client, to: "http://10.0.0.9/"';
 const SHARE = 'share: { from: laptop, to: "http://10.0.0.9/", says: new';
 const from = (symptom: string) => `The pod client in default → http://10.0.0.9/: ${symptom}`;
 const failing = (symptom: string) => [symptom, '=', '=', from(symptom)];
-const OTHER = 'The answer is a different page.';
+const OTHER = 'The page says something else.';
 const SILENT = ['The API server does not answer your laptop.'];
 const CAN = 'canI: { as: ana, verb: get, resource: pods';
 const review = (allowed: boolean) => ({ status: 201, body: { status: { allowed } } });

@@ -239,7 +239,7 @@ it.each([
   [CAN, allowed(true), undefined],
   [CAN, allowed(false), 'The API server forbids it.'],
   [REACH, 'HTTP/1.1 200 OK open', undefined],
-  [REACH, 'HTTP/1.1 200 OK', 'The answer is a different page.'],
+  [REACH, 'HTTP/1.1 200 OK', 'The page says something else.'],
   [REACH, 'HTTP/1.1 503', 'The answer is HTTP 503.'],
   [REACH, '', 'Nobody answers.'],
   ['log: { pods: default/web, has: open }', 'open', undefined],

@@ -53,7 +53,7 @@ const spanish: TrafficWords = {
   refused: 'rechazada',
   noAnswer: 'no responde',
   unknownName: 'no resuelve',
-  wrongPage: 'otra página',
+  wrongPage: 'página errónea',
   blocked: 'bloqueada',
   getsThrough: 'logra pasar',
   endpoints: (count) => (count === 0 ? 'sin endpoints' : count === 1 ? '1 endpoint' : `${count} endpoints`),
