@@ -114,6 +114,11 @@ export class Watchers<Ended = EndedCommand> {
     }
   }
 
+  /** Drops all work whose result is still to come. */
+  dropWork(): void {
+    this.#awaited.clear();
+  }
+
   /** Call it when something that the run's view shows has changed. The next tick reports that. */
   noteChange(): void {
     this.#revision++;

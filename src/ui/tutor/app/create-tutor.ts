@@ -60,7 +60,15 @@ export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedComm
       present: (id, minutes) => void startChosenTalk(tutor, id, minutes).catch((error) => tutor.fail(error)),
     }),
     ...inLesson,
-    ...workCommands(tutor, { folding, lessonList, project, shell, workspaces, nextStep: inLesson.nextStep }),
+    ...workCommands(tutor, {
+      folding,
+      lessonList,
+      project,
+      shell,
+      workspaces,
+      coach: () => tutor.coach,
+      nextStep: inLesson.nextStep,
+    }),
     ...menuCommands(tutor, options, {
       sandbox,
       shell,

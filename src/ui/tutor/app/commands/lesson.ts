@@ -3,6 +3,7 @@
 import type { DifferenceView, UndoneCommand } from '../../../cluster/time/history-view.ts';
 import { clip } from '../../../words/line.ts';
 import { offerAgainFrom } from '../../modes/lesson/commands.ts';
+import type { Coach } from '../../modes/lesson/notes/coach.ts';
 import type { ProjectControls } from '../../modes/project/project-view.ts';
 import type { LessonList } from '../../modes/workspaces/lesson-list.ts';
 import type { Workspaces } from '../../modes/workspaces/workspaces.ts';
@@ -21,6 +22,7 @@ interface WorkParts {
   readonly folding: Folding;
   readonly shell: () => ShellPane | undefined;
   readonly project: () => ProjectControls | undefined;
+  readonly coach: () => Coach | undefined;
   readonly nextStep: () => void;
 }
 
@@ -58,6 +60,8 @@ export function workCommands(tutor: AppChannel, parts: WorkParts) {
       const command = tutor.cluster.undo('asBefore');
       if (!command && workspaces.returnToOwnCluster()) return;
       if (!command) return tutor.say(tutor.model().text.learning.nothingToUndo);
+      // A late remark would be about a cluster that no longer exists.
+      parts.coach()?.watchers.dropWork();
       offerAgainFrom(command.line, tutor);
       const { text } = tutor.model();
       if (!project) return tutor.say(describeUndone(command, text));

@@ -303,6 +303,7 @@ test.each<[string, (coached: ReturnType<typeof open>) => unknown, string[]]>([
   ['nothing happens', () => {}, [said.didYouMean('`kubectl get pods`')]],
   ['the next line begins', ({ coach }) => coach.watchers.commandBegan('ls'), []],
   ['the step changes', ({ coach }) => coach.watchers.stepOpened(), []],
+  ['a line is undone', ({ coach }) => coach.watchers.dropWork(), []],
   ['the shell is left', ({ tutor }) => Object.assign(tutor, { shell: undefined }), []],
 ])('if %s while a correction is tried, the coach says what is still of use', async (_, meanwhile, expected) => {
   const coached = open();
