@@ -88,9 +88,10 @@ function symptomOf(object: KubeObject, path: string, wanted: string): Sentence |
   const asked = fieldText(object, 'spec.replicas') ?? wanted;
   switch (path) {
     case 'status.replicas':
-      return (words) => words.replicas(count('replicas'), wanted);
+      return (words) => words.replicas(kindAndName(object), count('replicas'), wanted);
     case 'status.readyReplicas':
-      if (Number(count('readyReplicas')) > Number(wanted)) return (words) => words.replicas(count('replicas'), wanted);
+      if (Number(count('readyReplicas')) > Number(wanted))
+        return (words) => words.replicas(kindAndName(object), count('replicas'), wanted);
       return (words) =>
         words[asked === wanted ? 'podsReady' : 'readyCount'](
           Number(count('readyReplicas')),
@@ -99,7 +100,7 @@ function symptomOf(object: KubeObject, path: string, wanted: string): Sentence |
         );
     case 'status.updatedReplicas':
       if (Number(count('updatedReplicas')) > Number(wanted))
-        return (words) => words.replicas(count('replicas'), wanted);
+        return (words) => words.replicas(kindAndName(object), count('replicas'), wanted);
       if (asked !== wanted) return (words) => words.asksFor(kindAndName(object), Number(asked), Number(wanted));
       return (words) => words.updated(count('updatedReplicas'), wanted);
     case 'status.capacity.pods':

@@ -28,8 +28,8 @@ export const english = {
   admits: (node: string, pods: string) => `${node} admits ${pods} pods.`,
   updated: (updated: string, wanted: string) =>
     `${updated} of ${wanted} pods ${updated === '1' ? 'is' : 'are'} of the new version.`,
-  replicas: (seen: string, wanted: string) =>
-    `${seen === '1' ? 'There is 1 pod' : `There are ${seen} pods`}, not ${wanted}.`,
+  replicas: (what: string, seen: string, wanted: string) =>
+    `${what} has ${seen} ${seen === '1' ? 'pod' : 'pods'}, not ${wanted}.`,
   phase: (phase: string) => `It is ${phase}.`,
   waiting: (reason: string) => `Its status is ${reason}.`,
   stillRunning: (running: number, whose: string) =>

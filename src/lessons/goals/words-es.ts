@@ -23,7 +23,7 @@ export const spanish: Words = {
   present: (what) => `${what} todavía existe.`,
   admits: (node, pods) => `${node} admite ${pods} pods.`,
   updated: (updated, wanted) => `${updated} de ${wanted} pods ${updated === '1' ? 'es' : 'son'} de la versión nueva.`,
-  replicas: (seen, wanted) => `Hay ${seen} ${seen === '1' ? 'pod' : 'pods'}, no ${wanted}.`,
+  replicas: (what, seen, wanted) => `${what} tiene ${seen} ${seen === '1' ? 'pod' : 'pods'}, no ${wanted}.`,
   phase: (phase) => `Está en ${phase}.`,
   waiting: (reason) => `Su estado es ${reason}.`,
   stillRunning: (running, whose) =>

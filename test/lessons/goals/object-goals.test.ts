@@ -93,9 +93,17 @@ describe('object', () => {
       [web('replicas: 1')],
       ['', '=', '=', 'In deployment/web, status.replicas is 1, without “7”.'],
     ],
-    ['path: status.replicas, equals: 2', [web('replicas: 1')], ['There is 1 pod, not 2.']],
-    ['path: status.readyReplicas, equals: 2', [web('replicas: 4, readyReplicas: 3')], ['There are 4 pods, not 2.']],
-    ['path: status.updatedReplicas, equals: 2', [web('replicas: 4, updatedReplicas: 3')], ['There are 4 pods, not 2.']],
+    ['path: status.replicas, equals: 2', [web('replicas: 1')], ['deployment/web has 1 pod, not 2.']],
+    [
+      'path: status.readyReplicas, equals: 2',
+      [web('replicas: 4, readyReplicas: 3')],
+      ['deployment/web has 4 pods, not 2.'],
+    ],
+    [
+      'path: status.updatedReplicas, equals: 2',
+      [web('replicas: 4, updatedReplicas: 3')],
+      ['deployment/web has 4 pods, not 2.'],
+    ],
     ['path: status.updatedReplicas, equals: 2', [web('')], ['0 of 2 pods are of the new version.']],
     [
       'path: status.readyReplicas, equals: 2',
