@@ -23,7 +23,7 @@ const tier = (name: string, rest = '') => [
 test('a Service stands above the workload that it is meant for, and above the others that it picks once that is no secret', async () => {
   const { line, run } = await openCluster();
   const lesson = lessonOf(['pod/client', 'service/web']);
-  const noWires = 'Links are not drawn while you look for the cause';
+  const noWires = 'Wires are hidden, so that they give nothing away';
   const both = async () => [await line(lesson, true), await line(lesson)];
   await run(web, client, 'kubectl expose deployment web --port=80 --selector=app=wbe');
   expect(await both()).toEqual([`client → (web)[web 2/2]; ${noWires}`, 'client → (web)[web 2/2]']);
@@ -45,7 +45,7 @@ test('while the cause is secret, a Service that picks several workloads has thei
       '{ apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: { name: shut }, spec: { podSelector: {} } }',
     ),
   );
-  expect(await line(lessonOf(['service/menu']), true)).toMatch(/^\(menu\)<\w{5} \w{5}>; Links are not drawn/);
+  expect(await line(lessonOf(['service/menu']), true)).toMatch(/^\(menu\)<\w{5} \w{5}>; Wires are hidden/);
   expect(await line(lessonOf(['service/menu']))).toBe('(menu)[blue 1/1][green 1/1]');
   expect(await line(lessonOf(['deploy/blue', 'deploy/green', 'netpol/shut']))).toBe(
     '#shut[blue 1/1] → #shut[green 1/1]',
