@@ -72,6 +72,15 @@ test.each<[string, Partial<Problem> & { endsAt?: number }, Written[], string]>([
   ['one elsewhere later still', {}, [PORT, { ...DB, atUs: 31 * SECOND }], 'db: size 1 → 2'],
   ['a new object later still', {}, [PORT, { ...object('db', undefined, {}), atUs: 31 * SECOND }], 'web: port 81 → 80'],
   ['a file at its place, long before', { at: 'kubelet' }, [FILE, { ...DB, atUs: 31 * SECOND }], 'kubelet: dns a → b'],
+  [
+    'a manifest that one line edits and applies',
+    { at: undefined, wanted: 'a.conf' },
+    [
+      { ...FILE, at: 'kubectl', isScratch: true },
+      { ...PORT, inputs: 0 },
+    ],
+    'web: port 81 → 80',
+  ],
   ['an edit after it went', { endsAt: 1 }, [DB, PORT], 'db: size 1 → 2'],
   ['an edit of another task', {}, [DB, { ...PORT, task: 1 }], 'db: size 1 → 2'],
   ['two edits of one field', {}, [set('web', 'port', 81, 82), set('web', 'port', 82, 80)], 'web: port 81 → 80'],
