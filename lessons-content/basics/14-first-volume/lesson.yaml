@@ -97,6 +97,7 @@ goals:
 shortCuts: { recreate: remark }
 hints:
   - { say: wrong, goals: [claimed], when: { exists: pvc/orders } }
+  - { say: name, goals: [claimed], when: { failed: apply }, until: { exists: pvc/orders }, unasked: true }
   - { say: copy, goals: [claimed] }
   - { say: edit, goals: [claimed] }
   - say: indent
