@@ -119,7 +119,8 @@ export function fieldIn(what: string, place: Place): Field {
   const start = container !== '' ? inContainer : Number(isSecretData(place) && path.length > 1);
   const known = holders.indexOf(undefined);
   const absentEnd = known > start ? known : path.length;
-  return { owner, start, name: shortPath(path.slice(start)), absentName: shortPath(path.slice(start, absentEnd)) };
+  const nameTo = (end: number) => shortPath(path.slice(start, end), holders.slice(start));
+  return { owner, start, name: nameTo(path.length), absentName: nameTo(absentEnd) };
 }
 
 /** A key of a free map, such as `data` or `labels`, that differs from the wanted one by case or a typo. */
@@ -130,10 +131,16 @@ function similarKey({ place: { path, holders } }: Mismatch): string | undefined 
   return keys.find((key) => key.toLowerCase() === name.toLowerCase()) ?? similarTo(name, keys);
 }
 
-/** `spec.template.spec.nodeSelector.disk` → `nodeSelector.disk` */
-function shortPath(path: readonly string[]): string {
-  const inner = path.length > 2 ? path.slice(path.slice(0, -1).lastIndexOf('spec') + 1) : path;
-  return inner.slice(-3).join('.') || 'spec';
+/**
+ * `spec.template.spec.nodeSelector.disk` → `nodeSelector.disk`
+ * A path stays whole if its end alone would name another field, as with the two `podSelector`s of a NetworkPolicy.
+ */
+function shortPath(path: readonly string[], holders: Place['holders']): string {
+  const from = path.length > 2 ? path.slice(0, -1).lastIndexOf('spec') + 1 : 0;
+  const inner = path.slice(from);
+  const end = inner.slice(-3);
+  const isAmbiguous = Object.hasOwn(record(holders[from]), end[0] ?? '');
+  return (isAmbiguous ? inner : end).join('.') || 'spec';
 }
 
 /** @returns undefined for a list, a map, or a text that is code */

@@ -232,6 +232,15 @@ test.each<[string, string, string[]]>([
   expect(degreesOf(lacking)).toEqual(['', ...texts]);
 });
 
+test('the two selectors of a policy have different names', () => {
+  const selector = (app: string) => `podSelector: { matchLabels: { app: ${app} } }`;
+  const spec = (wall: string, door: string) =>
+    map(`spec: { ${selector(wall)}, ingress: [{ from: [{ ${selector(door)} }] }] }`);
+  const found = (object: unknown) => mismatchWords('it', mismatchOf(object, spec('orders', 'till'))!)[0](english);
+  expect(found(spec('safe', 'till'))).toBe('In it, podSelector.matchLabels.app is safe.');
+  expect(found(spec('orders', 'office'))).toBe('In it, ingress.from.podSelector.matchLabels.app is office.');
+});
+
 test.each([
   ['a: { b: { c: 1 } }, d: [x, y]', 'c: 1, d: x, y'],
   ['claim: { name: data }', 'claim.name: data'],
