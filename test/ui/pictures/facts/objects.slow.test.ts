@@ -277,6 +277,8 @@ test('a release has its revisions, and a custom object its columns and reference
   const { line, links, subject, type, run } = await open();
   await type('helm create shop', 'helm install shop ./shop', 'helm upgrade shop ./shop --set replicaCount=0');
   expect(line('release/default/shop')).toBe('shop: revision 2; (earlier revisions: 1)');
+  await type(...Array.from({ length: 4 }, () => 'helm rollback shop 2'));
+  expect(line('release/default/shop')).toBe('shop: revision 6; (earlier revisions: …, 2, 3, 4, 5)');
   await run(
     'kubectl create secret generic beans',
     create(`{ apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: { name: roasts.cafe.example },

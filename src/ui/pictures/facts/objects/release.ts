@@ -27,6 +27,7 @@ export function releaseThingOf(subject: Subject, target: string): Thing {
     .slice(1, mostRevisions + 1)
     .reverse()
     .map((each) => (each.status === 'superseded' ? each.version : `${each.version} (${each.status})`));
-  const remark: Detail = { kind: 'remark', name: '', value: '', word: words.earlier(earlier.join(', ')) };
+  const listed = revisions.length > mostRevisions + 1 ? ['…', ...earlier] : earlier;
+  const remark: Detail = { kind: 'remark', name: '', value: '', word: words.earlier(listed.join(', ')) };
   return { ...names, ...state, details: focus?.isSecret || earlier.length === 0 ? [] : [remark] };
 }

@@ -58,7 +58,7 @@ const es: ObjectWords = {
   changesLost: 'cambios perdidos',
   revision: (number) => `revisión ${number}`,
   allowed: 'permitido',
-  noRule: (request) => `ninguna regla permite ${request}`,
+  noRule: (request) => `sin regla para ${request}`,
   noneIn: (namespace) => `ninguno en ${namespace}`,
   noManifest: 'no es un manifiesto válido',
   notApplied: 'sin aplicar',
