@@ -2,8 +2,6 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: {{ .Release.Name }}
-  annotations:
-    summary: "{{ .Values.replicas }} x {{ .Values.text }}"
 spec:
   replicas: {{ .Values.replicas }}
   selector:

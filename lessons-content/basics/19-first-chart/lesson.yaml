@@ -11,7 +11,7 @@ teaches:
   commands: [helm list, helm install, helm uninstall, helm upgrade, helm history, helm rollback]
 needs:
   commands: [kubectl exec, kubectl get, kubectl scale]
-  terms: [manifest, Deployment, Service, replica, kubectl, pod]
+  terms: [manifest, Deployment, Service, replica, rollout, kubectl, pod]
 world:
   cluster: single
   manifests: [client.yaml]
@@ -21,8 +21,8 @@ world:
 picture: [release/menu]
 premises:
   menu: { release: { name: menu } }
-  welcome: { object: { target: deployment/web, path: metadata.annotations.summary, has: Welcome } }
-  reset: { object: { target: deployment/web, path: metadata.annotations.summary, has: Coming soon } }
+  welcome: { object: { target: deployment/web, path: spec.template.spec.containers, has: Welcome } }
+  reset: { object: { target: deployment/web, path: spec.template.spec.containers, has: Coming soon } }
 steps:
   - { id: chart }
   - id: release
@@ -64,11 +64,13 @@ goals:
     podsReady: { selector: app=web, count: 4, owned: true }
     and:
       - { release: { name: web } }
-      - { object: { target: deployment/web, path: metadata.annotations.summary, has: "4 x Welcome" } }
       - { object: { target: deployment/web, path: status.updatedReplicas, equals: "4" } }
       - { object: { target: deployment/web, path: status.replicas, equals: "4" } }
       - { object: { target: deployment/web, path: status.readyReplicas, equals: "4" } }
       - { reach: { from: pod/client, to: "http://web/", says: Welcome } }
+      - succeeds: >-
+          helm get manifest web | grep 'replicas: 4' && helm get manifest web | grep text=Welcome
+          || found 'The release itself still has other values.' 'La release todavía tiene otros valores.'
     stableFor: 1s
 shortCuts: { recreate: remark }
 hints:
