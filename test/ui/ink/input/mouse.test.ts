@@ -26,8 +26,6 @@ test('on a phone, taps alone lead from the first screen to a solved lesson, and 
   await tap('nobody asked for pods');
   await app.sees('✓ Right');
   await tap('next step');
-  await tap('three pods start');
-  await tap('next step');
   // The second row of a wrapped command.
   await tap('--replicas=3');
   await app.sees('✓ Solved');
