@@ -29,8 +29,8 @@ test('on a phone, taps alone lead from the first screen to a solved lesson, and 
   // The second row of a wrapped command.
   await tap('--replicas=3');
   await app.sees('✓ Solved');
-  await tap('web ✓');
-  expect(app.tutor.model()).toMatchObject({ overlay: 'xray', state: { partId: 'deployment/default/web' } });
+  await tap('Service web');
+  expect(app.tutor.model()).toMatchObject({ overlay: 'xray', state: { partId: 'service/default/web' } });
 });
 
 test.each([
