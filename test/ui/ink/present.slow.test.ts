@@ -128,7 +128,10 @@ describe('a talk', () => {
     talk.tutor.send({ type: 'printSize.chosen', isLarge });
     const screens = await talk.goTo(() => talk.layout() === 'link');
     const shown = lettersOf(screens.join(''));
-    const markdown = Object.values(lesson.texts[language].steps).join('\n\n');
+    // A talk plays a replay without typing its command.
+    const markdown = Object.values(lesson.texts[language].steps)
+      .join('\n\n')
+      .replace(/^\$ (slowly|despacio)\n/m, '');
     const sentences = composeMarkdown(markdown, 10_000, theme).flatMap((line) => line.split(/(?<=[.?]) /));
     for (const screen of screens) expect(screen.split('\n')).toHaveLength(height);
     expect(sentences.filter((sentence) => !shown.includes(lettersOf(sentence)))).toEqual([]);
@@ -207,7 +210,7 @@ describe('a talk', () => {
     });
     expect(terminal?.isBusy).toBe(true);
     talk.press('i', ...'echo typed-$((1 + 1))', 'enter');
-    await talk.sees(/UP-TO-DATE[\s\S]*typed-2/);
+    await talk.sees(/web +0\/0 +0[\s\S]*typed-2/);
     talk.press('f9');
     await expect.poll(() => activityOf(talk.tutor), { timeout: 60_000 }).toBe('resting');
     expect(talk.screen()).toContain('UP-TO-DATE');

@@ -29,7 +29,7 @@ test('on a phone, taps alone lead from the first screen to a solved lesson, and 
   // The second row of a wrapped command.
   await tap('--replicas=3');
   await app.sees('✓ Solved');
-  await tap('Service web');
+  await tap('web )');
   expect(app.tutor.model()).toMatchObject({ overlay: 'xray', state: { partId: 'service/default/web' } });
 });
 
