@@ -147,7 +147,7 @@ export function drive(
   const close = () => {
     stopClock();
     // A beat would wait for the stopped clock for ever, and its timers would disturb the fake ones of a later test.
-    if (tutor.talk) tutor.actor.stop();
+    tutor.talk?.send({ type: 'lesson.closed' });
   };
   const frame = () => {
     // The frame gate would do this a moment later.

@@ -306,7 +306,7 @@ test('the placement begins no task after ten minutes', VARIATION, async () => {
 
 test.each([
   ['kubectl craete configmap one', 'unaided', 'Solved without help'],
-  ['kubectl make configmap one', 'hint', 'with some help'],
+  ['kubectl make configmap one', 'hint', '✓ Solved. '],
 ])(
   'the command that the tutor proposes after %s counts as %s',
   async (line, outcome, verdict) => {

@@ -57,6 +57,8 @@ async function give(id: string, talk: Partial<TutorOpening['talk']> = {}) {
       for (let presses = 0; !isThere(); presses++) {
         expect(presses).toBeLessThan(200);
         await step(' ');
+        // A replay is worked out between the keys.
+        if (tutor.state.isSlowly) await pause(20);
       }
     },
   };
