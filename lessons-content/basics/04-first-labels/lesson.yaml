@@ -25,7 +25,7 @@ steps:
   - { id: labels, premise: four }
   - id: select
     premise: four
-    controls: [{ at: pod/web, en: -l env=prod, es: -l env=prod, run: kubectl get pods -l env=prod }]
+    controls: [{ at: pod/web, en: Pick prod, es: Elegir prod, run: kubectl get pods -l env=prod }]
   - id: label
     controls: []
     goals: [labelled]
