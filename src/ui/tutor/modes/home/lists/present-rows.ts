@@ -41,7 +41,9 @@ export function presentRows(allLessons: readonly LessonSummary[], language: Lang
   return inSections(
     own,
     [...rowsFor(TALK.id, whole.name, whole.note), ...rowsFor(TALK.id, short.name, short.note, TALK.shortMinutes)],
-    MECHANISMS.flatMap((chapter) => rowsFor(chapter.id, demo(course.title(chapter)), course.idea(chapter))),
-    first,
+    [
+      ...MECHANISMS.flatMap((chapter) => rowsFor(chapter.id, demo(course.title(chapter)), course.idea(chapter))),
+      ...first,
+    ],
   );
 }

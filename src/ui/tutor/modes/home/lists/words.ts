@@ -37,7 +37,7 @@ const english = {
       name: 'Present',
       note: 'Talks, demos',
       about:
-        'Large print for a projector, with votes. Space goes on, and types the commands for you. For speaker notes, run `npx k8s-descompuesto notes` in a second terminal. To present a Markdown file of your own: `npx k8s-descompuesto learn talk.md --present`.',
+        'Large print for a projector, with votes; Space goes on. For speaker notes, run `npx k8s-descompuesto notes` in a second terminal. For a Markdown file of your own: `npx k8s-descompuesto learn talk.md --present`.',
     },
     pack: {
       name: courseWords.en.routes.pack,
@@ -167,7 +167,7 @@ const spanish: HomeWords = {
       name: 'Presentar',
       note: 'Charlas, demos',
       about:
-        'Letra grande para el proyector, con votaciones. Espacio avanza y escribe los comandos por ti. Para ver tus notas: `npx k8s-descompuesto notes` en otra terminal. Para presentar tu propio archivo Markdown: `npx k8s-descompuesto learn charla.md --present`.',
+        'Letra grande para el proyector, con votaciones; Espacio avanza. Para ver tus notas: `npx k8s-descompuesto notes` en otra terminal. Para tu propio archivo Markdown: `npx k8s-descompuesto learn charla.md --present`.',
     },
     pack: {
       name: courseWords.es.routes.pack,
