@@ -18,8 +18,16 @@ const COMPARED_KINDS = [
 ];
 /** The content of these may differ in each cluster. */
 const NAMED_KINDS = ['nodes', 'namespaces', 'secrets', 'serviceaccounts'];
-/** The cluster chooses the values of these fields. */
-const CHOSEN_FIELDS = ['clusterIP', 'clusterIPs', 'nodePort', 'healthCheckNodePort', 'volumeName', 'ca.crt'];
+/** The cluster chooses the values of these fields, or the learner does. A step that depends on a number of replicas has a premise for it. */
+const CHOSEN_FIELDS = [
+  'clusterIP',
+  'clusterIPs',
+  'nodePort',
+  'healthCheckNodePort',
+  'volumeName',
+  'ca.crt',
+  'replicas',
+];
 
 /**
  * Further objects and files of the learner do not matter.
