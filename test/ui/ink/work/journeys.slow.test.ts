@@ -39,7 +39,12 @@ test('Enter alone leads from the first step to the next lesson, and never past a
   await app.sees(/After your change: \$ kubectl get deployment web\n.*NAME.*\n.*web +3\/3/);
   await app.run('');
   await answer(4);
-  while (!app.pinned().includes('Lesson complete')) await app.run('');
+  // The replay needs time between two keys.
+  const goOn = async () => {
+    if (!app.pinned().includes('Lesson complete')) await app.run('');
+    return app.pinned();
+  };
+  await expect.poll(goOn, { interval: 100, timeout: 120_000 }).toContain('Lesson complete');
   expect(app.pinned()).toMatch(/You declare how many pods[\s\S]*Enter ▸ next lesson: Your first pod/);
   await app.run('');
   expect(app.screen()).toMatch(/Your first pod .* 1\/\d · help/);
