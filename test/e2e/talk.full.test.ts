@@ -91,7 +91,7 @@ test('a talk of three lessons has one clock and survives an improvised answer an
   await speaker.sees('kubectl get pods -w', timeoutMs);
   speaker.press('f9');
   await notes.sees('as they were before the question', timeoutMs);
-  await speaker.sees(/^(?![\s\S]*fault inject)[\s\S]*\( web \)[\s\S]*NOMINATED NODE/, timeoutMs);
+  await speaker.sees(/^(?![\s\S]*fault inject)[\s\S]*\( Service web \)[\s\S]*NOMINATED NODE/, timeoutMs);
 
   // The process is killed.
   const asked = talkSeconds(await notes.sees(/\d:\d\d all/, timeoutMs));
@@ -112,7 +112,7 @@ test('a talk of three lessons has one clock and survives an improvised answer an
   await speaker.sees(/^ The Deployment sets their number/, timeoutMs);
   // The presentation waits until the last fix works.
   speaker.type(' ');
-  await speaker.sees(/web 3\/3[\s\S]*deployment.apps\/web scaled/, timeoutMs);
+  await speaker.sees(/web\b.* 3\/3[\s\S]*deployment.apps\/web scaled/, timeoutMs);
 
   speaker.press('ctrl+q');
   await speaker.sees('The same key again ends the talk');

@@ -12,7 +12,7 @@ const smallTargets = `[...document.querySelectorAll('a:not(.prose a), button:not
   .filter((target) => { 
     const { width, height } = target.getBoundingClientRect();
     const reach = (side) => (parseFloat(getComputedStyle(target, '::after')[side]) || 0) * width / (parseFloat(getComputedStyle(target).width) || width);
-    return width > 0 && Math.min(Math.max(width, reach('width')), Math.max(height, reach('height'))) < 43.9;
+    return width > 0 && !target.closest('[inert]') && Math.min(Math.max(width, reach('width')), Math.max(height, reach('height'))) < 43.9;
   })
   .map(({ outerHTML }) => outerHTML)`;
 
@@ -44,7 +44,7 @@ for (const [device, options] of devices)
       await page.locator('.list summary').first().tap();
       await check('Your first pod');
       await taps('‹ Home');
-      await taps('Present The talk');
+      await taps('Present Talks');
       await check('The short talk');
       await taps('‹ Home');
       await taps('Exercises, incidents');
