@@ -19,3 +19,24 @@ export function relativeLinks(root: string, page: string): RelativeLink[] {
   });
   return links;
 }
+
+/** The anchors that GitHub and npm give to the headings of a page, and those written as `<a id="…">`. */
+export function anchorsIn(markdown: string): string[] {
+  const anchors: string[] = [];
+  marked.walkTokens(marked.lexer(markdown), (token) => {
+    if (token.type === 'heading') anchors.push(headingAnchor(token.text, anchors));
+    if (token.type === 'html') anchors.push(...(token.text.match(/(?<=<a id=")[^"]+/g) ?? []));
+  });
+  return anchors;
+}
+
+/** A repeated heading gets a number: `limits`, `limits-1`. */
+function headingAnchor(heading: string, taken: readonly string[]): string {
+  const name = heading
+    .toLowerCase()
+    .replace(/[^\p{L}\d _-]/gu, '')
+    .replaceAll(' ', '-');
+  let anchor = name;
+  for (let repeat = 1; taken.includes(anchor); repeat++) anchor = `${name}-${repeat}`;
+  return anchor;
+}
