@@ -127,10 +127,17 @@ function nodesOf(token: MarkedToken, docs: DocsOptions | undefined): Rich | Rich
       return src === undefined ? token.text : { tag: 'img', children: [], attributes: { src, alt: token.text } };
     }
     case 'html':
-      return token.text.startsWith('<!--') ? [] : token.text;
+      if (token.text.startsWith('<!--')) return [];
+      return (docs && writtenAnchors(token.text)) ?? token.text;
     default:
       return inner ?? decoded('text' in token ? token.text : token.raw);
   }
+}
+
+/** The docs keep the anchor of a heading that has gone as `<a id="…"></a>`. @returns undefined for any other HTML */
+function writtenAnchors(html: string): Rich[] | undefined {
+  if (!/^(<a id="[^"]+">|<\/a>|\s)+$/.test(html)) return undefined;
+  return [...html.matchAll(/"([^"]+)"/g)].map(([, id = '']) => ({ tag: 'span', children: [], attributes: { id } }));
 }
 
 /** The keyboard must be able to focus an element that scrolls sideways. */
