@@ -99,8 +99,7 @@ function neverRunIn(source, counts) {
 
 function tableOf(coverageMap) {
   const architecture = readFileSync(join(root, 'docs/ARCHITECTURE.md'), 'utf8');
-  const tables = architecture.slice(0, architecture.indexOf('\n| exception |'));
-  const listed = Array.from(tables.matchAll(/^\| `(src\/[^`]+)` \|/gm), ([, folder]) => folder);
+  const listed = Array.from(architecture.matchAll(/^\| `(src\/[^`]+)` \|/gm), ([, folder]) => folder);
   const files = coverageMap.files().map((path) => [path, coverageMap.fileCoverageFor(path).toSummary()]);
   const row = (name, cells) => name.padEnd(36) + cells.map((cell) => cell.padStart(24)).join('');
   const kinds = ['lines', 'branches', 'functions'];

@@ -1,4 +1,4 @@
-/** What a simulated program prints must not depend on the JavaScript engine. docs/ARCHITECTURE.md names the replacements. */
+/** What a simulated program prints must not depend on the JavaScript engine. src/sim/lib/README.md names the replacements. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';

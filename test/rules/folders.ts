@@ -178,7 +178,9 @@ export const DOCUMENTED = [
   ...['etcd', 'apiserver', 'scheduler', 'controllers', 'kubelet', 'proxy', 'kubectl'].map((name) => `sim/k8s/${name}`),
   'shell/why',
   'shell/laptop',
+  'shell/boot',
   'lessons',
   'ui/tutor',
   'ui/ink',
+  'ui/web',
 ];

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { FLOORS } from './floors.ts';
 import { DOCUMENTED, EXCEPTIONS, type Folder, GROUPS, HOSTED, PORTABLE, SIMULATION } from './folders.ts';
 
-/** Lower it when a change opens a cycle. A new file stays out of one if the types that it needs do not import it. */
+/** The files of a component share the type of its memory, so types do form cycles. Lower it when a change opens one. A new file stays out of one if the types that it needs do not import it. */
 const MAX_FILES_IN_TYPE_CYCLES = 237;
 const FOLDERS = [...SIMULATION, ...PORTABLE, ...HOSTED];
 
@@ -94,14 +94,20 @@ describe('imports', () => {
 });
 
 describe('floors', () => {
-  it.each(Object.entries(FLOORS))('of %s import only those before them, types included', (folder, floors) => {
-    const order = Object.keys(floors);
+  it.each(Object.entries(FLOORS))('of %s import only those before them, types included', (folder, order) => {
     const entries = importsBetweenEntries(folder);
     expect([...entries.keys()].sort()).toEqual(order.toSorted());
     const upwards = [...entries].flatMap(([from, targets]) =>
       targets.filter((to) => order.indexOf(to) > order.indexOf(from)).map((to) => `${from} imports ${to}`),
     );
     expect(upwards).toEqual([]);
+  });
+
+  it.each(Object.entries(FLOORS))('of %s are described in a README.md, in their order', (folder, order) => {
+    const own = join(root, folder, 'README.md');
+    const readme = readFileSync(existsSync(own) ? own : join(root, folder, '../README.md'), 'utf8');
+    const firstCells = readme.match(/^\|[^|]+/gm)?.join() ?? '';
+    expect(firstCells.match(/(?<=`)[\w-]+(?=\/`)/g)?.join()).toContain(order.join());
   });
 
   it('have no folder whose entries import each other', () => {
@@ -222,16 +228,10 @@ function foldersInMarkdown(): string {
     ...table('on one platform', HOSTED),
     ...Object.entries(GROUPS).map(([name, paths]) => `- ${name}: ${names(paths)}`),
     '',
-    '| exception | imports | reason |',
-    '|---|---|---|',
-    ...EXCEPTIONS.map(([folder, file, reason]) => `| \`src/${folder}\` | \`${file}\` | ${reason} |`),
+    'Some folders have *floors*. A floor imports only those before it, types included:',
     '',
-    ...Object.entries(FLOORS).flatMap(([folder, floors]) => [
-      `| the floors of \`src/${folder}\` | content |`,
-      '|---|---|',
-      ...Object.entries(floors).map(([name, content]) => `| \`${name}\` | ${content} |`),
-      '',
-    ]),
+    ...Object.entries(FLOORS).map(([folder, floors]) => `- \`src/${folder}\`: ${names(floors)}`),
+    '',
     '',
   ].join('\n');
 }
