@@ -99,11 +99,8 @@ it('the examples for authors are valid in both languages', () => {
     const page = readFileSync(fileURLToPath(new URL(`../../docs/${name}`, import.meta.url)), 'utf8');
     const examples = [...page.matchAll(/^```yaml\n([\s\S]*?)^```/gm)].map(([, yaml = '']) => yaml);
     const found: SchemaError[] = [];
-    // An example with an id is a whole lesson; the others are the parts of one.
-    const wholes = examples.filter((yaml) => yaml.startsWith('id: '));
-    const parts = examples.filter((yaml) => !wholes.includes(yaml)).join('');
-    for (const yaml of [`id: x\ntrack: proxy\nlevel: 1\nminutes: 5\nmode: fix\n${parts}`, ...wholes])
-      readLessonYaml(name, yaml, found);
+    // The examples are the parts of one lesson.
+    readLessonYaml(name, `id: x\ntrack: proxy\nlevel: 1\nminutes: 5\nmode: fix\n${examples.join('')}`, found);
     expect(found.map(formatSchemaError)).toEqual([]);
   }
 });

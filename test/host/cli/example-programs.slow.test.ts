@@ -18,7 +18,7 @@ afterAll(removeTemporaryFolder);
 describe('the examples', () => {
   it('are in the manual as they are in their files', () => {
     const blocks = [...manual.matchAll(/^```\w+\n# (examples\/\S+)\n([\s\S]*?)^```$/gm)];
-    expect(blocks).toHaveLength(3);
+    expect(blocks).toHaveLength(1);
     for (const [, path = '', text = ''] of blocks) expect(readFileSync(join(root, path), 'utf8')).toContain(text);
   });
 

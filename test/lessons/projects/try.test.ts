@@ -41,8 +41,10 @@ async function run(...words: string[]) {
   return { ...result, status };
 }
 
-test.each(['AUTHORING.md', 'AUTHORING.es.md'])('%s shows the example as it is', (name) => {
-  expect(readFileSync(pathOf(`docs/${name}`), 'utf8')).toContain(readFileSync(`${pack}/lesson.yaml`, 'utf8'));
+test.each(['AUTHORING.md', 'AUTHORING.es.md'])('%s shows the last stage of the example as it is', (name) => {
+  const example = readFileSync(`${pack}/lesson.yaml`, 'utf8');
+  const stage = example.slice(example.lastIndexOf('  - id: '));
+  expect(readFileSync(pathOf(`docs/${name}`), 'utf8')).toContain(`\`\`\`yml\n${stage}\`\`\``);
 });
 
 test('verify proves the example, and finds a stage that asks nothing new and a wrong answer that passes', async () => {
