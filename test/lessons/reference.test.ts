@@ -11,6 +11,9 @@ interface Field {
 }
 
 const marker = '<!-- reference -->\n';
+/** Most faults share their fields, so the table only names them. */
+const FAULT_FIELDS =
+  '`host`, `hosts`, `from` and `to` name machines, and a `process` is written `cp-1/kube-scheduler`. The schema explains the other fields.';
 const cell = (text = '') => text.replaceAll('|', '\\|').replaceAll('<', '&lt;');
 const table = (head: readonly string[], rows: readonly (readonly string[])[]) =>
   [head, head.map(() => '---'), ...rows].map((row) => `| ${row.join(' | ')} |\n`).join('');
@@ -30,13 +33,13 @@ test('AUTHORING.md lists every kind of goal, short cut and fault', () => {
     `\`${kind}\``,
     words.en.what,
     Object.entries(fields)
-      .map(([name, { about, kind }]) => `${kind === 'flag' ? `[\`${name}\`]` : `\`${name}\``} ${cell(about)}`)
-      .join('<br>'),
+      .map(([name, { kind }]) => (kind === 'flag' ? `[\`${name}\`]` : `\`${name}\``))
+      .join(', '),
   ]);
   const reference = [
     `### Goals\n\n${table(['Kind', 'Holds when', 'Fields'], kindsOf(goal.schema))}`,
     `### Short cuts, for \`forbid\`\n\n${table(['Kind', 'Is taken when', 'Fields'], kindsOf(forbidden.schema))}`,
-    `### Faults, for \`world.breaks\`\n\n${table(['`fault`', 'What happens', 'Fields'], faults)}`,
+    `### Faults, for \`world.breaks\`\n\n${FAULT_FIELDS}\n\n${table(['`fault`', 'What happens', 'Fields'], faults)}`,
   ].join('\n');
   const file = new URL('../../docs/AUTHORING.md', import.meta.url);
   const made = `${readFileSync(file, 'utf8').split(marker)[0]}${marker}${reference}`;
