@@ -1,4 +1,4 @@
-// Records the README's film in both languages: it plays the start of the lesson `etcd` in the built program, in a pseudo-terminal.
+// Records the README's film in both languages: it plays the start of the lesson `rolling-update` in the built program, in a pseudo-terminal.
 // Every picture is a screen that the program drew. This script chooses the screens, how long each stays, and the caption above it.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,65 +15,71 @@ const SECONDS_PER_KEY = 0.04;
 /** The program draws a screen without a longer pause than this. */
 const PAUSE_MS = 80;
 const PATIENCE_MS = 60_000;
-const ELECTION_BEATS = 6;
+/** While the cluster works, the film takes a screen this often, and plays them twice as fast. */
+const WATCH_EVERY_MS = 800;
 const CAPTIONS = {
   en: {
-    meet: "Three machines hold Kubernetes' database. One is the leader.",
-    predict: 'What if the leader dies? You make a prediction.',
-    cut: "You cut the leader's power.",
-    watch: 'The other two elect a new leader. You watch in slow motion.',
-    result: "You cut the power of etcd's leader, and cp-1 won the election.",
+    meet: "Three pods serve a café's menu to a visitor.",
+    update: 'You roll out version 2.0, and the drawing follows the cluster.',
+    predict: 'The next version is broken. You make a prediction.',
+    crash: 'You roll it out.',
+    result: 'A broken rollout gets stuck, and the old pods go on serving.',
   },
   es: {
-    meet: 'Tres máquinas guardan los datos de Kubernetes. Una es el líder.',
-    predict: '¿Y si el líder se cae? Haces una predicción.',
-    cut: 'Le cortas la corriente al líder.',
-    watch: 'Los otros dos eligen un líder nuevo. Lo ves a cámara lenta.',
-    result: 'Apagaste al líder de etcd, y cp-1 ganó la elección.',
+    meet: 'Tres pods sirven la carta de un café a un visitante.',
+    update: 'Despliegas la versión 2.0, y el dibujo sigue al clúster.',
+    predict: 'La siguiente versión está rota. Haces una predicción.',
+    crash: 'La despliegas.',
+    result: 'La versión rota se atasca, y la anterior sigue sirviendo.',
   },
 };
 
-/** @param rightAnswer  the text of that option in the lesson's first question */
-async function playLesson({ caption, show, sees, type, enter, skipReplay }, captions, rightAnswer) {
+/** @param optionOf  gives the text of an option of the lesson's questions */
+async function playLesson({ caption, show, watch, sees, type, enter }, captions, optionOf) {
+  const answer = async (option) => type((await sees(optionOf(option))).trim()[0]);
+  const runOffered = async (command) => {
+    await sees(`Enter ▸ ${command}`);
+    await enter();
+    await enter();
+    await sees(`✓ ${command}`);
+  };
+
   caption(captions.meet);
-  await sees('Enter ▸ kubectl create');
-  show(3);
-  await type('kubectl create configmap hello');
-  show(0.3);
+  await sees('Enter ▸ kubectl exec');
+  await watch({ seconds: 6 });
+  await runOffered('kubectl exec');
   await enter();
-  await sees('← 1/');
-  await skipReplay();
+  await answer('both');
+  await enter();
+  await enter();
+
+  caption(captions.update);
+  await sees('Enter ▸ kubectl set image');
+  await type('kubectl set image deployment/menu menu=cafe/menu:2.0', { isShown: true });
+  await enter();
+  await watch({ until: '#1 · 0/0' });
+  await runOffered('sleep 12');
   await enter();
 
   caption(captions.predict);
-  const row = await sees(rightAnswer);
-  show(2.8);
-  await type(row.trim()[0]);
+  await sees(optionOf('stops'));
+  show(4);
+  await answer('stops');
   await enter();
-  await sees('Enter ▸');
   show(0.8);
   await enter();
 
-  caption(captions.cut);
-  await sees('◆ cp-3');
-  show(2.5);
-  await type('fault inject power cp-3');
-  show(1.2);
+  caption(captions.crash);
+  await sees('Enter ▸ kubectl set image');
   await enter();
-
-  caption(captions.watch);
-  for (let beat = 1; beat < ELECTION_BEATS; beat++) {
-    await sees(`← ${beat}/${ELECTION_BEATS} →`);
-    show(2.8);
-    await enter();
-  }
-  await sees(`← ${ELECTION_BEATS}/${ELECTION_BEATS} →`);
+  show(1.5);
   await enter();
+  await watch({ seconds: 8 });
+  await runOffered('sleep 15');
 
   caption(captions.result);
-  // This rule follows the words “Goal met”, and is longer than any arrow.
-  await sees('━'.repeat(40));
-  await sees('◆ cp-1');
+  await sees('UP-TO-DATE');
+  await sees('CrashLoopBackOff');
   show(5, { isStill: true });
 }
 
@@ -82,14 +88,14 @@ async function record(language) {
   const home = mkdtempSync(join(tmpdir(), 'k8sd-film-'));
   const { NO_COLOR: _noColour, CI: _ci, ...inherited } = process.env;
   const env = { ...inherited, TERM: 'xterm-256color', LC_ALL: 'C.UTF-8', XDG_STATE_HOME: home, XDG_CACHE_HOME: home };
-  const args = [join(root, 'bin/k8s-descompuesto.cjs'), 'learn', 'etcd', '--lang', language];
+  const args = [join(root, 'bin/k8s-descompuesto.cjs'), 'learn', 'rolling-update', '--lang', language];
   const program = pty.spawn(process.execPath, args, { ...SIZE, env });
   const ended = new Promise((resolve) => program.onExit(resolve));
-  const texts = readFileSync(join(root, `lessons-content/etcd/00-etcd/${language}.md`), 'utf8');
-  const rightAnswer = texts.split('- **members**: ')[1].split('\n')[0];
+  const texts = readFileSync(join(root, `lessons-content/basics/06-rolling-update/${language}.md`), 'utf8');
+  const optionOf = (id) => texts.split(`- **${id}**: `)[1].split('\n')[0];
   const frames = [];
   try {
-    await playLesson(userOf(program, frames), CAPTIONS[language], rightAnswer);
+    await playLesson(userOf(program, frames), CAPTIONS[language], optionOf);
     return frames;
   } finally {
     program.kill('SIGKILL');
@@ -130,16 +136,24 @@ function userOf(program, frames) {
       caption = text;
     },
     enter: () => press('\r'),
-    skipReplay: () => press('\x1b'),
+    /** Shows the running cluster for some `seconds` of real time, or `until` the screen has a text. */
+    async watch({ seconds = PATIENCE_MS / 1_000, until: text }) {
+      for (const end = Date.now() + seconds * 1_000; Date.now() < end; await setTimeout(WATCH_EVERY_MS)) {
+        await until(() => true, 'a whole frame');
+        show(WATCH_EVERY_MS / 2_000);
+        if (text && rowWith(text)) return;
+      }
+      if (text) await until(() => rowWith(text), `“${text}”`);
+    },
     /** Waits for a text. @returns its row */
     async sees(text) {
       await until(() => rowWith(text), `“${text}”`);
       return rowWith(text);
     },
-    async type(text) {
+    async type(text, { isShown = false } = {}) {
       for (const key of text) {
         await press(key);
-        show(SECONDS_PER_KEY);
+        if (isShown) show(SECONDS_PER_KEY);
       }
     },
   };

@@ -9,41 +9,58 @@ const COLOURS = { back: '#14181f', bar: '#232a35', text: '#dfe5ec', dim: '#8b96a
 const PALETTE = ['#14181f', '#ff7b72', '#56d364', '#e3b341', '#79b8ff', '#d2a8ff', '#5ed4e0', '#dfe5ec'];
 
 const [halfWidth, halfHeight] = [CELL.width / 2, CELL.height / 2];
-/** Paths from the middle of a cell. Those of the horizontal lines take the number of cells. */
+const [LIGHT, HEAVY] = [1.2, 3];
+/** The arms of a sign that lead up, right, down and left from the middle of its cell: `l` is a light one, and `H` a heavy one. */
+const ARMS = {
+  '│': 'l.l.',
+  '┃': 'H.H.',
+  '┏': '.HH.',
+  '┓': '..HH',
+  '┗': 'HH..',
+  '┛': 'H..H',
+  '┴': 'll.l',
+  '┻': 'HH.H',
+  '┷': 'lH.H',
+  '┬': '.lll',
+  '┳': '.HHH',
+  '┯': '.HlH',
+  '├': 'lll.',
+  '┣': 'HHH.',
+  '┠': 'HlH.',
+  '┤': 'l.ll',
+  '┫': 'H.HH',
+  '┨': 'H.Hl',
+  '┼': 'llll',
+  '╋': 'HHHH',
+  '╂': 'HlHl',
+  '┿': 'lHlH',
+};
+const ARM_ENDS = [`v${-halfHeight}`, `h${halfWidth}`, `v${halfHeight}`, `h${-halfWidth}`];
+const across = (count) => `m${-halfWidth} 0h${count * CELL.width}`;
+/** The other lines, each as a path from the middle of a cell and its width. The horizontal ones take the number of cells. */
 const LINES = {
-  '─': (count) => `m${-halfWidth} 0h${count * CELL.width}`,
-  '━': (count) => `m${-halfWidth} 0h${count * CELL.width}`,
-  '╌': (count) => `m${-halfWidth} 0${`m1 0h${halfWidth - 2}m1 0`.repeat(2 * count)}`,
-  '█': (count) => LINES['─'](count),
-  '░': (count) => LINES['╌'](count),
-  '│': () => `m0 ${-halfHeight}v${CELL.height}`,
-  '┃': () => `m0 ${-halfHeight}v${CELL.height}`,
-  '▌': () => `m${-halfWidth / 2} ${-halfHeight}v${CELL.height}`,
-  '┴': () => `v${-halfHeight}m${-halfWidth} ${halfHeight}h${CELL.width}`,
-  '┬': () => `v${halfHeight}m${-halfWidth} ${-halfHeight}h${CELL.width}`,
-  '┳': () => LINES['┬'](),
-  '┤': () => `h${-halfWidth}m${halfWidth} ${-halfHeight}v${CELL.height}`,
-  '┏': () => `m${halfWidth} 0h${-halfWidth}v${halfHeight}`,
-  '┓': () => `m${-halfWidth} 0h${halfWidth}v${halfHeight}`,
-  '┗': () => `m${halfWidth} 0h${-halfWidth}v${-halfHeight}`,
-  '┛': () => `m${-halfWidth} 0h${halfWidth}v${-halfHeight}`,
-  '╭': () => cornerOf(1, 1),
-  '╮': () => cornerOf(-1, 1),
-  '╰': () => cornerOf(1, -1),
-  '╯': () => cornerOf(-1, -1),
+  '─': (count) => [across(count), LIGHT],
+  '━': (count) => [across(count), HEAVY],
+  '▌': () => [`m${-halfWidth / 2} ${-halfHeight}v${CELL.height}`, halfWidth],
+  '╭': () => [cornerOf(1, 1), LIGHT],
+  '╮': () => [cornerOf(-1, 1), LIGHT],
+  '╰': () => [cornerOf(1, -1), LIGHT],
+  '╯': () => [cornerOf(-1, -1), LIGHT],
 };
-const LINE_WIDTHS = {
-  '━': 3,
-  '┃': 3,
-  '┳': 3,
-  '┏': 3,
-  '┓': 3,
-  '┗': 3,
-  '┛': 3,
-  '▌': halfWidth,
-  '█': CELL.height,
-  '░': halfHeight,
-};
+
+/** @returns the paths that draw `count` cells of a sign, each with its width; none if the sign is no line */
+function strokesOf(sign, count, middle) {
+  if (sign in LINES) {
+    const [path, width] = LINES[sign](count);
+    return [[middle + path, width]];
+  }
+  const armsOf = (weight) =>
+    ARM_ENDS.flatMap((end, index) => (ARMS[sign]?.[index] === weight ? middle + end : [])).join('');
+  return [
+    [armsOf('l'), LIGHT],
+    [armsOf('H'), HEAVY],
+  ].filter(([path]) => path);
+}
 
 /** @param right  1 if the corner opens to the right, otherwise -1. @param down  likewise */
 function cornerOf(right, down) {
@@ -158,11 +175,10 @@ function runsOf(cells) {
 function pieceOf(text, left, top, { classes, colour, isInverse }) {
   const ink = isInverse ? COLOURS.back : colour;
   const [first] = text;
-  if (first in LINES) {
-    const path = `M${left + halfWidth} ${top + halfHeight}${LINES[first](text.length)}`;
-    return `<path d="${path}" stroke="${ink}" stroke-width="${LINE_WIDTHS[first] ?? 1.2}"/>`;
-  }
-  if (/[\u2500-\u259f]/.test(first)) throw new Error(`The film cannot draw ${first}: add its path to LINES.`);
+  const strokes = strokesOf(first, text.length, `M${left + halfWidth} ${top + halfHeight}`);
+  if (strokes.length > 0)
+    return strokes.map(([path, width]) => `<path d="${path}" stroke="${ink}" stroke-width="${width}"/>`).join('');
+  if (/[\u2500-\u259f]/.test(first)) throw new Error(`The film cannot draw ${first}: add it to ARMS or LINES.`);
   const place =
     text.length === 1
       ? `x="${left + halfWidth}" text-anchor="middle"`

@@ -26,9 +26,9 @@ describe.each([
     expect(film).not.toMatch(/<script|<foreignObject|href=|url\(|@import/);
   });
 
-  it('shows the words that the lesson `etcd` has today', () => {
-    const [title = '', ...sections] = read(`lessons-content/etcd/00-etcd/${language}.md`).split(/^## /m);
-    const steps = sections.filter((section) => /^(write|who-chooses|elect|goal elected)\n/.test(section));
+  it('shows the words that the lesson `rolling-update` has today', () => {
+    const [title = '', ...sections] = read(`lessons-content/basics/06-rolling-update/${language}.md`).split(/^## /m);
+    const steps = sections.filter((section) => /^(see|update|crash|broken)\n/.test(section));
     expect(steps).toHaveLength(4);
     // The ids of steps and options are not shown.
     const texts = steps.map((step) => step.replace(/^.*\n/, '').replace(/^- \S+|^```.*/gm, ''));
@@ -37,10 +37,10 @@ describe.each([
     expect(words.filter((word) => !shown.has(word))).toEqual([]);
   });
 
-  it('without motion, stands still at the power cut and the end of the election', () => {
+  it('without motion, stands still at the stuck rollout', () => {
     const still = film.match(/<g [^>]*opacity="1">.*/g)?.join() ?? '';
-    expect(still).toContain('fault inject power cp-3');
-    expect(still.match(/\d\/6/g)).toEqual(['6/6']);
+    expect(still).toContain('CrashLoopBackOff');
+    expect(still.match(/\d\/10/g)).toEqual(['5/10']);
   });
 });
 
