@@ -1,6 +1,6 @@
 /** A node is a box around its pods, with its programs below them. */
 
-import { isFault, isTrouble, type NodeBox, type Thing } from '../../../pictures/facts/thing.ts';
+import { isFault, isTrouble, type NodeBox, type Pods, type Thing } from '../../../pictures/facts/thing.ts';
 import type { ByNodeScene } from '../../../pictures/scene/cluster-scene.ts';
 import { glyphs } from '../../../words/health.ts';
 import { boxPiece, marginOf } from '../shapes/card.ts';
@@ -42,11 +42,13 @@ interface NodeRoom {
 /** @returns the node's box for a least height */
 function nodeBox(context: NodeContext, node: NodeBox, { isClosed, showsGroup, width }: NodeRoom) {
   const inner = width - 2 * marginOf(context);
-  const pods = within(podsPiece(context, node.key, node.pods, inner, { showsGroup }), roomForPods(context), 0.5, 0);
+  const pods = within(podsPiece(context, node.key, podsOf(node), inner, { showsGroup }), roomForPods(context), 0.5, 0);
   const state = isTrouble(node) || node.isMissing ? statePiece(node, inner) : nothing;
   const name = text(node.name, context.fonts.name, { looks: 'name', most: inner });
   const controls = controlsPiece(context, node);
-  const isStateBeside = row([name, state, controls], 12).width <= inner;
+  // A wire comes down to the pods through the middle of the box.
+  const leavesMiddle = node.pods.total === 0 || row([state, controls], 8).width < inner / 2;
+  const isStateBeside = leavesMiddle && row([name, state, controls], 12).width <= inner;
   const upper = stack([pods, isStateBeside ? nothing : state, ownDetailsPiece(context, node, inner)], 4);
   const parts = isClosed ? nothing : partsPiece(context, node, inner);
   const options = { width, title: name, corner: row([isStateBeside ? state : nothing, controls], 8) };
@@ -54,6 +56,11 @@ function nodeBox(context: NodeContext, node: NodeBox, { isClosed, showsGroup, wi
     boxPiece(context, node, stack([within(upper, { height: room }, 0.5, 0), parts], 6), options);
   const lowest = boxed(0);
   return (height: number) => (height > lowest.height ? boxed(upper.height + height - lowest.height) : lowest);
+}
+
+/** A node without power says so once, for all its pods. */
+function podsOf({ isMissing, pods }: NodeBox): Pods {
+  return isMissing ? { ...pods, listed: pods.listed.map((pod) => (pod.isMissing ? { ...pod, word: '' } : pod)) } : pods;
 }
 
 /** A node's reservations and taints stay when its pods lose their details. */
