@@ -126,15 +126,15 @@ inBrowser(
     expect((await page.locator('.option i').first().boundingBox())?.height).toBeGreaterThan(100);
 
     await beatsUntil('1 of 2 was right');
-    await speaker.sees(/refuses even reads\s+✓ kubectl, even for reading[\s\S]*ssh cp-2 mv/);
-    await first.sees(/refuses even reads\s+✓ kubectl, even for reading\s+1 of 2 was right[\s\S]*Your vote was wrong/);
-    await second.sees(/no deja ni leer[\s\S]*✓ Acertaste/);
+    await speaker.sees(/does not notice\s+✓ kubectl, even for reading[\s\S]*\$ kubectl get pods --request-timeout/);
+    await first.sees(/does not notice\s+✓ kubectl, even for reading\s+1 of 2 was right[\s\S]*Your vote was wrong/);
+    await second.sees(/ni se entera[\s\S]*✓ Acertaste/);
 
     const notes = visitorOf(await page.context().newPage());
     await notes.page.goto(notesLink!);
-    await notes.sees(/step 7 of \d+[\s\S]*planned: 10:00[\s\S]*2 in the room/);
+    await notes.sees(/step 8 of \d+[\s\S]*planned: 10:00[\s\S]*2 in the room/);
     // The result stays for some seconds before its beat ends, and only then is the talk saved.
-    await expect.poll(() => savedScreenOf(page), { timeout: slowMs }).toContain('ssh cp-2 mv');
+    await expect.poll(() => savedScreenOf(page), { timeout: slowMs }).toContain('--request-timeout');
     await page.reload();
     await speaker.sees('1 of 2 was right');
     await beatsUntil('The majority is back');
