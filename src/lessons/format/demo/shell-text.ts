@@ -1,5 +1,5 @@
 /** Finds the commands in shell text as people write it: with or without prompts, between comments and pasted output. */
-import { isUnfinished, parses } from '../../../sim/sh/parse/parse.ts';
+import { isTooDeep, isUnfinished, parses } from '../../../sim/sh/parse/parse.ts';
 import { aboutBlock } from './block-words.ts';
 import { NO_NAMES, type OwnNames, type Verdict, verdictOn } from './command-or-output.ts';
 import type { Command, Piece, Prose, Warn } from './pieces.ts';
@@ -208,9 +208,10 @@ function piecesOf({ lines, firstLine }: ShellText, read: ReadCommand, warn: Warn
 }
 
 function warnOfEndless({ lines, firstLine }: ShellText, at: number, warn: Warn): void {
+  const command = `${lines.slice(at, at + MAX_COMMAND_LINES).join('\n')}\n`;
   warn(
     firstLine + at,
-    inBoth((words) => words.commandWithoutEnd),
+    inBoth((words) => (isTooDeep(command) ? words.commandTooDeep : words.commandWithoutEnd)),
   );
   const lost = lines.findIndex((line, index) => index > at && looksLikeCommands([line]));
   if (lost >= 0)
@@ -243,8 +244,9 @@ function commandAt({ lines }: ShellText, at: number, first: string): string[] | 
   const isPasted = first !== lines[at]?.trim() && /^>( |$)/.test(following[0] ?? '');
   const command = [first];
   for (const line of following) {
-    if (!isUnfinished(`${command.join('\n')}\n`)) return command;
+    if (!isUnfinished(`${command.join('\n')}\n`)) break;
     command.push(isPasted ? line.replace(/^> ?/, '') : line);
   }
-  return isUnfinished(`${command.join('\n')}\n`) ? 'endless' : command;
+  const text = `${command.join('\n')}\n`;
+  return isUnfinished(text) || (command.length > 1 && isTooDeep(text)) ? 'endless' : command;
 }

@@ -43,6 +43,11 @@ export function isUnfinished(text: string): boolean {
   return parseScript(text, true).isUnfinished;
 }
 
+/** Whether it has more nesting than we parse, so that nobody knows where it ends. */
+export function isTooDeep(text: string): boolean {
+  return parseScript(text, true).statements.some(({ deferredError }) => deferredError?.message === TOO_DEEP);
+}
+
 /** Whether bash finds no syntax error in it. */
 export function parses(text: string): boolean {
   return parseScript(`${text}\n`, true).isValid;

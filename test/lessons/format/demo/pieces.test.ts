@@ -188,3 +188,14 @@ describe('a demo', () => {
     expect(textOfDemo(read('Text'))).toBe(plain('---¶cluster: "small"¶---¶¶# talk.md¶¶Text¶'));
   });
 });
+
+test.each([150, 2_400])(
+  'a command with %i nested conditions gets one warning, and its ends are no commands',
+  (depth) => {
+    const nested = `${'if true; then¶'.repeat(depth)}ls¶${'fi¶'.repeat(depth)}`;
+    expect(found(sh('pwd', nested), (lines, warn) => readMarkdown(lines, 0, warn)).slice(0, 2)).toEqual([
+      '2$ pwd',
+      '3! this command has too much nesting',
+    ]);
+  },
+);

@@ -2,10 +2,10 @@
  * The step between the pieces of a demo and its steps that takes out what is meant for the author's own machine: making a cluster,
  * installing tools, fetching the demo. It works on the text, so the audience never sees such a command, and each gets a note.
  */
-import { type PipelineNode, parse, type Statement } from 'unbash';
-import { isStackOverflow } from '../../../../sim/lib/engine/stack-overflow.ts';
+import type { PipelineNode, Statement } from 'unbash';
 import { nameOf } from '../../../texts/quoted.ts';
 import type { Command, Piece, Warn } from '../pieces.ts';
+import { statementsOf } from '../script/syntax.ts';
 import { commandsOf, pipelinesIn, pipelinesOf } from './calls.ts';
 import type { OwnFolder } from './folders.ts';
 import { type Change, Judge, type Verdict } from './judge.ts';
@@ -55,7 +55,7 @@ export function withoutOwnMachine(pieces: readonly Piece[], folder: OwnFolder, w
 /** @returns what is played instead of the command */
 function commandsFor(reading: Reading): Command[] {
   const { command } = reading;
-  const parts = statementsOf(command.text).flatMap((statement) => partsOf(statement, reading));
+  const parts = statementsWithPlaceholders(command.text).flatMap((statement) => partsOf(statement, reading));
   if (parts.every(({ verdict }) => verdict.kind === 'played')) return [command];
   const groups: Part[][] = [];
   for (const part of parts.filter(({ verdict }) => verdict.kind !== 'skipped')) {
@@ -71,14 +71,8 @@ function commandsFor(reading: Reading): Command[] {
 }
 
 /** @returns none if the shell will refuse the text */
-function statementsOf(text: string): readonly Statement[] {
-  try {
-    const { commands, errors = [] } = parse(`${text.replace(PLACEHOLDER, ({ length }) => '_'.repeat(length))}\n`);
-    return errors.length > 0 ? [] : commands;
-  } catch (error) {
-    if (!isStackOverflow(error)) throw error;
-    return [];
-  }
+function statementsWithPlaceholders(text: string): readonly Statement[] {
+  return statementsOf(text.replace(PLACEHOLDER, ({ length }) => '_'.repeat(length))) ?? [];
 }
 
 function partsOf(statement: Statement, reading: Reading): Part[] {

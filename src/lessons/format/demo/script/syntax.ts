@@ -1,5 +1,6 @@
 /** The parts of a script, each with its text and its line. */
 import { type Command, type Function as FunctionNode, parse, type Statement, type SyntaxNode } from 'unbash';
+import { isStackOverflow } from '../../../../sim/lib/engine/stack-overflow.ts';
 import { lineBreaksIn } from '../markdown-lines.ts';
 
 /** A text that has been parsed. */
@@ -21,10 +22,15 @@ export interface DefinedFunction {
   readonly source: Source;
 }
 
-/** @returns undefined if the text has a syntax error */
+/** @returns undefined if the text has a syntax error, or too much nesting */
 export function statementsOf(text: string): readonly Statement[] | undefined {
-  const { commands, errors = [] } = parse(`${text}\n`);
-  return errors.length > 0 ? undefined : commands;
+  try {
+    const { commands, errors = [] } = parse(`${text}\n`);
+    return errors.length > 0 ? undefined : commands;
+  } catch (error) {
+    if (!isStackOverflow(error)) throw error;
+    return undefined;
+  }
 }
 
 export function lineOf({ isOwn, line, text }: Source, { pos }: Span): number {
