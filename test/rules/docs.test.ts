@@ -95,27 +95,6 @@ it('CLUSTER-FILE.md has a row for every add-on and every cluster with a name', (
   expect(names.filter((name) => !firstCells.includes(`\`${name}\``))).toEqual([]);
 });
 
-it.each([
-  ['FIRST-SESSION.md', 'en.md'],
-  ['FIRST-SESSION.es.md', 'es.md'],
-])('the screens in %s show the words that the first lesson has today', (page, texts) => {
-  const wordsOf = (text: string) => text.match(/\p{L}{4,}/gu) ?? [];
-  const shown = new Set(
-    wordsOf(
-      read(`docs/${page}`)
-        .match(/^```text$[^`]+/gm)
-        ?.join() ?? '',
-    ),
-  );
-  const sections = read(`lessons-content/tour/01-first-look/${texts}`).split(/^## /m);
-  // Neither the id of a step nor those of its options are shown.
-  const quoted = sections
-    .filter((section) => /^(look|suspect)\n/.test(section))
-    .map((section) => section.replace(/^\w+\n/, '').replace(/^- \*\*\w+\*\*:/gm, ''));
-  expect(quoted).toHaveLength(2);
-  expect(wordsOf(quoted.join()).filter((word) => !shown.has(word))).toEqual([]);
-});
-
 it('each row of PERFORMANCE.md is for a benchmark that exists', () => {
   const rows = read('docs/PERFORMANCE.md').matchAll(/^\| `([\w-]+)` (?:\|[^|\n]+){2,3}\|$/gm);
   const names = [...rows].map(([, name]) => name);

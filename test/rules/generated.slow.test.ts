@@ -1,4 +1,4 @@
-/** Lists and diagrams that follow from the code stand between two markers in their file. `npm run generate` rewrites them. */
+/** Lists, diagrams and screens that follow from the code stand between two markers in their file. `npm run generate` rewrites them. */
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,6 +12,7 @@ import { FAULTS } from '../../src/sim/cluster/faults/faults.ts';
 import { findStatechart, machineMermaid, statecharts } from '../../src/sim/cluster/observe/statecharts.ts';
 import { optionalAddons } from '../../src/sim/cluster/spec/addons.ts';
 import { entriesOf } from '../../src/sim/lib/flags/support.ts';
+import { LANGUAGES } from '../../src/sim/lib/language.ts';
 import { textFor } from '../../src/ui/tutor/app/text/text.ts';
 import { listLessons } from '../../src/ui/tutor/modes/course/summaries.ts';
 import { examMachine } from '../../src/ui/tutor/modes/exam/exam.machine.ts';
@@ -21,6 +22,7 @@ import { talkMachine } from '../../src/ui/tutor/modes/talk/talk.machine.ts';
 import { emptyProgress } from '../../src/ui/tutor/saving/progress/progress-file.ts';
 import { chartSections } from './support/chart-page.ts';
 import { COMPONENT_TABLES } from './support/component-tables.ts';
+import { MANUAL_SCREENS } from './support/manual-screens.ts';
 import { supportSections } from './support/support-page.ts';
 import { TOOL_TABLES } from './support/tool-tables.ts';
 
@@ -63,8 +65,8 @@ test("the library's manual names every fault", () => {
 });
 
 test.each([
-  { path: 'docs/LESSONS.md', language: 'en', total: 'There are N lessons.', head: 'id | subject | title | minutes' },
-  { path: 'docs/LESSONS.es.md', language: 'es', total: 'Hay N lecciones.', head: 'id | tema | título | minutos' },
+  { path: 'docs/LESSONS.md', language: 'en', total: 'There are N lessons.', head: 'id | subject | title' },
+  { path: 'docs/LESSONS.es.md', language: 'es', total: 'Hay N lecciones.', head: 'id | tema | título' },
 ] as const)('$path lists every lesson', ({ path, language, total, head }) => {
   const text = textFor(language);
   const listed = byChapter(listLessons(lessons.map(headOf), emptyProgress, language)).map((lesson) => {
@@ -74,16 +76,23 @@ test.each([
     return { ...lesson, heading: `${text.course.title(chapter)} · ${kind}` };
   });
   const sections = groupsByHeading(listed, text.language).map((group) => {
-    const rows = group.lessons.map(
-      ({ id, minutes, subject, title }) => `| \`${id}\` | ${subject} | ${title} | ${minutes} |`,
-    );
-    return [`## ${group.name}\n`, `| ${head} |`, '|---|---|---|--:|', ...rows].join('\n');
+    const rows = group.lessons.map(({ id, subject, title }) => `| \`${id}\` | ${subject} | ${title} |`);
+    return [`## ${group.name}\n`, `| ${head} |`, '|---|---|---|', ...rows].join('\n');
   });
   expectGenerated(path, 'lessons', `\n\n${[total.replace('N', String(lessons.length)), ...sections].join('\n\n')}\n\n`);
 });
 
 test.each(['README.md', 'README.es.md'])('%s counts the lessons', (path) => {
   expectGenerated(path, 'lessons', String(lessons.length));
+});
+
+test.each(
+  Object.entries(MANUAL_SCREENS).flatMap(([page, play]) =>
+    LANGUAGES.map((language) => ({ path: `docs/${page}${language === 'en' ? '' : '.es'}.md`, language, play })),
+  ),
+)('$path shows the screens that the tutor has today', async ({ language, path, play }) => {
+  for (const [name, rows] of Object.entries(await play(language)))
+    expectGenerated(path, name, `\n\`\`\`text\n${rows.join('\n')}\n\`\`\`\n`);
 });
 
 test("TUTOR.md draws the tutor's statecharts as they are", () => {

@@ -190,8 +190,8 @@ inBrowser('the docs can be searched and read offline after a visit to the tutor'
   await press('/');
   await page.keyboard.type('zzz');
   await sees('Ninguna página tiene');
-  await page.getByRole('searchbox').fill('da la CHARLA');
-  await sees('Cómo se usa › Da la charla');
+  await page.getByRole('searchbox').fill('sigue KUBERNETES.IO');
+  await sees('Cómo se usa › Sigue kubernetes.io');
   await press('Enter');
-  await page.waitForURL(`${address}docs/usage.es.html#da-la-charla`);
+  await page.waitForURL(`${address}docs/usage.es.html#sigue-kubernetesio`);
 });

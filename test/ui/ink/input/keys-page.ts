@@ -54,10 +54,10 @@ const spanishPlaces: Record<Place, string> = {
 };
 
 const en = {
-  top: '# Words and keys\n\n*[En español](KEYS.es.md)*\n\nThis page lists everything that you can type or press in the tutor. In a lesson you need only Enter, the digits and the words below. The other keys are short cuts.',
+  top: '# Words and keys\n\n*[En español](KEYS.es.md)*\n\nThis page lists what you can type or press in the tutor. In a lesson you need only Enter, the digits and the words below. The other keys are short cuts.',
   basics: '## Enter and digits',
   words:
-    '## Words\n\nA word is a command for the tutor itself. Type it at the prompt and press Enter; Tab completes it. The Spanish words always work too. A word may follow a shell command, as in `sleep 20; goal`.\nWords do not work inside a program such as `psql`, because that program gets every line. `help commands` lists the commands of the shell.\n\nThe last column names the modes in which a word works. [Using it](USAGE.md) explains these modes, and terms such as scene, stage and trial. An exercise counts as a lesson here.',
+    '## Words\n\nA word is a command for the tutor itself. Type it at the prompt and press Enter; Tab completes it. The Spanish words always work too. A word may follow a shell command, as in `sleep 20; goal`.\nWords do not work inside a program such as `psql`, because that program gets every line. `help commands` lists the commands of the shell.\n\nThe last column names the modes in which a word works. [The manual](README.md) has a page for each. An exercise counts as a lesson here.',
   mouse:
     '## Mouse\n\nClick a command in the text to run it, an option to answer a question, or a component to look inside it. You can also click a row of a list, a tab, or a key in the bottom row. The wheel scrolls. In the first lesson of a chapter, in the sandbox and in the shell of a talk, the line below the picture has controls, such as `[● node-1]` or `[+]`. A click on one runs a real command. `undo` takes it back, and so does the next key of a talk.',
   editor: `## The editor
@@ -97,29 +97,29 @@ If the tutor is killed with \`kill -9\` meanwhile, you find the copy in a folder
   taken:
     "F3 opens a search for actions, lessons, components and pods.\nVS Code's terminal keeps F1, F5, Ctrl-P and Ctrl-Q for itself, so use `help`, `hint`, ↑ and `quit` there.\nOn Linux and Windows it also keeps Ctrl-E, for which you can press End, and Ctrl-K. To cut with Ctrl-K, turn off its setting `terminal.integrated.allowChords`.",
   pager:
-    '`less`, `more` and PgUp open the [pager](TERMINAL.md#long-output). You can type a number before a key: `40g` goes to line 40. If the command is still running, Ctrl-C stops it and leaves the pager open.',
+    '`less`, `more` and PgUp open the [pager](TERMINAL.md#long-output). It has the keys of less: `h` lists them, and `q` goes back. You can type a number before a key: `40g` goes to line 40. If the command is still running, Ctrl-C stops it and leaves the pager open.',
   views: {
     home: '## First screen and lists\n\nThe first screen and the lists of lessons have no prompt, so each letter acts at once. In the terminal, letters that are no short cuts start a search.',
-    skills: '## Skills\n\n`skills` shows your [skills](USAGE.md#practice-and-skills), grouped by area.',
+    skills: '## Skills\n\n`skills` shows your [skills](PRACTICE.md), grouped by area.',
     xray: '## X-ray\n\n`xray` [looks inside a component](USAGE.md#look-inside-a-component). The prompt stays below it, so letters go to the shell, and these keys work only while the line is empty.\n↑ recalls your last command. To move up in the X-ray instead, first press another of these keys, such as ↓.',
     trace:
       '## Trace\n\n`trace` lists the messages between the components.\n`>` lets time run until the next notable event, such as a pod that fails. `w` [looks for the cause](USAGE.md#ask-why) of a problem in the cluster.',
     timeline:
       '## Timeline\n\n`timeline` lets you look at an earlier moment of the cluster. A mark is a notable event, such as a command of yours or a pod that fails.\n`d` shows what has changed since the selected moment. `g` makes the cluster continue from that moment, and `B` returns to the history that you left.',
-    shared: '## Menus, searches and other views',
+    shared: '## Menus, searches and other views\n\nThis table also has the keys that several views share.',
   },
   talks:
-    '## Talks\n\nThese keys work while you [present a lesson](USAGE.md#give-the-talk). A beat is what one press of Space shows, such as a slide or a command.\n\nWhile a command keeps running, such as `watch`, Ctrl-C stops it, and the key for the next beat stops it and goes on. In a demo, that key leaves it running in a second terminal, and Ctrl-C later stops the newest command there. In the shell, PgDn on an empty line returns to the script.',
-  exam: '## Practice exam\n\nThese keys work before, during and after a [practice exam](USAGE.md#the-practice-exam).',
+    '## Talks\n\nThese keys work while you [present a lesson](TALKS.md). A beat is what one press of Space shows, such as a slide or a command.\n\nWhile a command keeps running, such as `watch`, Ctrl-C stops it, and the key for the next beat stops it and goes on. In a demo, that key leaves it running in a second terminal, and Ctrl-C later stops the newest command there. In the shell, PgDn on an empty line returns to the script.',
+  exam: '## Practice exam\n\nThese keys work before, during and after a [practice exam](EXAM.md).',
   head: { key: 'Key', word: 'Word', effect: 'What it does', where: 'Where' },
   placeName: (place: Place) => englishPlaces[place] ?? place,
 };
 
 const es: typeof en = {
-  top: '# Palabras y teclas\n\n*[In English](KEYS.md)*\n\nEsta página reúne todo lo que puedes escribir o pulsar en el tutor. En una lección te bastan Enter, los dígitos y las palabras de abajo. Las demás teclas son atajos.',
+  top: '# Palabras y teclas\n\n*[In English](KEYS.md)*\n\nEsta página reúne lo que puedes escribir o pulsar en el tutor. En una lección te bastan Enter, los dígitos y las palabras de abajo. Las demás teclas son atajos.',
   basics: '## Enter y dígitos',
   words:
-    '## Palabras\n\nUna palabra es una orden para el propio tutor. Escríbela, con o sin tilde, y pulsa Enter; Tab la completa. Las palabras en inglés también funcionan siempre. Una palabra puede ir tras un comando de la shell, como en `sleep 20; objetivo`.\nLas palabras no funcionan dentro de un programa como `psql`, porque ese programa recibe todas las líneas. `help commands` lista los comandos de la shell.\n\nLa última columna dice en qué modos funciona cada palabra. [Cómo se usa](USAGE.es.md) explica esos modos, y términos como escena, etapa y prueba. Aquí un ejercicio cuenta como una lección.',
+    '## Palabras\n\nUna palabra es una orden para el propio tutor. Escríbela, con o sin tilde, y pulsa Enter; Tab la completa. Las palabras en inglés también funcionan siempre. Una palabra puede ir tras un comando de la shell, como en `sleep 20; objetivo`.\nLas palabras no funcionan dentro de un programa como `psql`, porque ese programa recibe todas las líneas. `help commands` lista los comandos de la shell.\n\nLa última columna dice en qué modos funciona cada palabra. [El manual](README.es.md) tiene una página para cada uno. Aquí un ejercicio cuenta como una lección.',
   mouse:
     '## Ratón\n\nHaz clic en un comando del texto para ejecutarlo, en una opción para responder a una pregunta, o en un componente para mirar dentro. También puedes hacer clic en una fila de una lista, en una pestaña o en una tecla de la última fila. La rueda desplaza. En la primera lección de un capítulo, en el modo libre y en la terminal de una charla, la línea bajo el dibujo tiene controles, como `[● node-1]` o `[+]`. Un clic en uno ejecuta un comando real. `deshacer` lo revierte, igual que la siguiente tecla de una charla.',
   editor: `## El editor
@@ -159,21 +159,20 @@ Si mientras tanto el tutor muere por un \`kill -9\`, encontrarás la copia en un
   taken:
     'F3 abre una búsqueda de acciones, lecciones, componentes y pods.\nLa terminal de VS Code se queda con F1, F5, Ctrl-P y Ctrl-Q, así que allí usa `ayuda`, `pista`, ↑ y `salir`.\nEn Linux y Windows también se queda con Ctrl-E, en cuyo lugar puedes pulsar Fin, y con Ctrl-K. Para cortar con Ctrl-K, desactiva su ajuste `terminal.integrated.allowChords`.',
   pager:
-    '`less`, `more` y RePág abren el [paginador](TERMINAL.es.md#salidas-largas). Puedes escribir un número antes de una tecla: `40g` va a la línea 40. Si el comando sigue en marcha, Ctrl-C lo detiene y deja abierto el paginador.',
+    '`less`, `more` y RePág abren el [paginador](TERMINAL.es.md#salidas-largas). Tiene las teclas de less: `h` las lista y `q` vuelve atrás. Puedes escribir un número antes de una tecla: `40g` va a la línea 40. Si el comando sigue en marcha, Ctrl-C lo detiene y deja abierto el paginador.',
   views: {
     home: '## Primera pantalla y listas\n\nLa primera pantalla y las listas de lecciones no tienen línea de comandos, así que cada letra actúa al instante. En la terminal, las letras que no son atajos inician una búsqueda.',
-    skills:
-      '## Habilidades\n\n`habilidades` muestra tus [habilidades](USAGE.es.md#práctica-y-habilidades), agrupadas por área.',
+    skills: '## Habilidades\n\n`habilidades` muestra tus [habilidades](PRACTICE.es.md), agrupadas por área.',
     xray: '## Radiografía\n\n`radiografía` [mira dentro de un componente](USAGE.es.md#mira-dentro-de-un-componente). La línea de comandos sigue debajo, así que las letras van a la shell, y estas teclas solo funcionan mientras la línea está vacía.\n↑ recupera tu último comando. Para subir dentro de la radiografía, pulsa antes otra de estas teclas, como ↓.',
     trace:
       '## Traza\n\n`traza` lista los mensajes entre los componentes.\n`>` deja correr el tiempo hasta el siguiente suceso destacado, como un pod que falla. `w` [busca la causa](USAGE.es.md#pregunta-por-qué) de un problema del clúster.',
     timeline:
       '## Cronología\n\n`cronología` te deja mirar un momento anterior del clúster. Una marca es un suceso destacado, como un comando tuyo o un pod que falla.\n`d` muestra qué cambió desde el momento seleccionado. `g` hace que el clúster siga desde ese momento, y `B` vuelve a la historia que dejaste.',
-    shared: '## Menús, búsquedas y otras vistas',
+    shared: '## Menús, búsquedas y otras vistas\n\nEsta tabla también tiene las teclas que comparten varias vistas.',
   },
   talks:
-    '## Charlas\n\nEstas teclas funcionan mientras [presentas una lección](USAGE.es.md#da-la-charla). Cada vez que avanzas aparece una cosa, como una diapositiva o un comando.\n\nSi un comando sigue en marcha, como `watch`, Ctrl-C lo detiene, y la tecla de avanzar lo detiene y sigue adelante. En una demo, esa tecla lo deja en marcha en una segunda terminal, y después Ctrl-C detiene el comando más reciente de allí. En la terminal, AvPág en una línea vacía vuelve al guion.',
-  exam: '## Examen de práctica\n\nEstas teclas funcionan antes, durante y después de un [examen de práctica](USAGE.es.md#el-examen-de-práctica).',
+    '## Charlas\n\nEstas teclas funcionan mientras [presentas una lección](TALKS.es.md). Cada vez que avanzas aparece una cosa, como una diapositiva o un comando.\n\nSi un comando sigue en marcha, como `watch`, Ctrl-C lo detiene, y la tecla de avanzar lo detiene y sigue adelante. En una demo, esa tecla lo deja en marcha en una segunda terminal, y después Ctrl-C detiene el comando más reciente de allí. En la terminal, AvPág en una línea vacía vuelve al guion.',
+  exam: '## Examen de práctica\n\nEstas teclas funcionan antes, durante y después de un [examen de práctica](EXAM.es.md).',
   head: { key: 'Tecla', word: 'Palabra', effect: 'Qué hace', where: 'Dónde' },
   placeName: (place) => spanishPlaces[place],
 };
@@ -193,9 +192,7 @@ export function keysPage(language: Language): string {
   const wordRows = words.map(({ command, takes, ...names }: Word & { command: WordCommand }) => [
     `\`${names[language]}${takes ? ` ${text.help.takes[takes]}` : ''}\``,
     text.wordsAbout[command],
-    WITH_PROMPT.filter((mode) => wordsOf(POLICIES[mode]).some((word) => word.command === command))
-      .map(page.placeName)
-      .join(', '),
+    modesOf(command).map(page.placeName).join(', '),
   ]);
   const keyTable = (isListed: (places: readonly KeyContext[]) => boolean) => {
     // The keymap repeats a key whose rank in the footer differs by screen. The page has one row for it.
@@ -212,7 +209,9 @@ export function keysPage(language: Language): string {
   const keysOf = (place: KeyContext) =>
     table(
       [key, effect],
-      keymap.filter(({ places }) => places.includes(place)).map(({ keys, label }) => [named(keys), text.keys[label]]),
+      keymap
+        .filter(({ places }) => places.includes(place) && !isShared(places))
+        .map(({ keys, label }) => [named(keys), text.keys[label]]),
     );
   return [
     page.top,
@@ -229,7 +228,6 @@ export function keysPage(language: Language): string {
     page.editor,
     `## ${text.places.pager}`,
     page.pager,
-    keysOf('pager'),
     page.views.home,
     keyTable((places) => AT_HOME.includes(places[0]!) && !isShared(places)),
     ...VIEWS.flatMap((view) => [page.views[view], keysOf(view)]),
@@ -241,6 +239,11 @@ export function keysPage(language: Language): string {
     keyTable(([place]) => IN_EXAM.includes(place!)),
     '<!-- `npm run generate` writes this page, with `test/ui/ink/input/keys-page.ts`. -->\n',
   ].join('\n\n');
+}
+
+function modesOf(command: WordCommand): readonly Place[] {
+  const modes = WITH_PROMPT.filter((mode) => wordsOf(POLICIES[mode]).some((word) => word.command === command));
+  return modes.length === WITH_PROMPT.length ? ['anywhere'] : modes;
 }
 
 /** Whether the other sections do not list a key for all of its places. */
