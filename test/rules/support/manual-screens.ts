@@ -132,11 +132,16 @@ export const MANUAL_SCREENS: Readonly<Record<string, (language: Language) => Pro
 
   async 'OWN-TOOLS'(language) {
     const { enter, rows, sees, tutor } = await openSandbox(language);
-    const attach = vi.spyOn(tutor.cluster, 'attach');
+    // The tutor leaves the server open until the program ends.
+    const { attach } = tutor.cluster;
+    const attachAndClose: typeof attach = async (directory, isShown) => {
+      const attached = await attach?.(directory, isShown);
+      if (typeof attached === 'object') onTestFinished(() => attached.close());
+      return attached;
+    };
+    Object.assign(tutor.cluster, { attach: attachAndClose });
     await enter('clear', nameOf('attach', language));
     await sees('KUBECONFIG');
-    const attached = await attach.mock.results[0]?.value;
-    attached.close();
     return { screen: rows() };
   },
 };

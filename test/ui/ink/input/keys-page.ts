@@ -96,6 +96,7 @@ Of the simulated machine's \`~/.vimrc\`, vi gets only these \`set\` options, by 
 If the tutor is killed with \`kill -9\` meanwhile, you find the copy in a folder \`edit-…\` beside the progress file.`,
   taken:
     "F3 opens a search for actions, lessons, components and pods.\nVS Code's terminal keeps F1, F5, Ctrl-P and Ctrl-Q for itself, so use `help`, `hint`, ↑ and `quit` there.\nOn Linux and Windows it also keeps Ctrl-E, for which you can press End, and Ctrl-K. To cut with Ctrl-K, turn off its setting `terminal.integrated.allowChords`.",
+  typing: "The prompt has bash's keys, such as Tab, Ctrl-R and Ctrl-W. The full `help` lists them.",
   pager:
     '`less`, `more` and PgUp open the [pager](TERMINAL.md#long-output). It has the keys of less: `h` lists them, and `q` goes back. You can type a number before a key: `40g` goes to line 40. If the command is still running, Ctrl-C stops it and leaves the pager open.',
   views: {
@@ -158,6 +159,7 @@ Del \`~/.vimrc\` de la máquina simulada, vi solo recibe estas opciones de \`set
 Si mientras tanto el tutor muere por un \`kill -9\`, encontrarás la copia en una carpeta \`edit-…\` junto al archivo de progreso.`,
   taken:
     'F3 abre una búsqueda de acciones, lecciones, componentes y pods.\nLa terminal de VS Code se queda con F1, F5, Ctrl-P y Ctrl-Q, así que allí usa `ayuda`, `pista`, ↑ y `salir`.\nEn Linux y Windows también se queda con Ctrl-E, en cuyo lugar puedes pulsar Fin, y con Ctrl-K. Para cortar con Ctrl-K, desactiva su ajuste `terminal.integrated.allowChords`.',
+  typing: 'La línea de comandos tiene las teclas de bash, como Tab, Ctrl-R y Ctrl-W. La `ayuda` completa las lista.',
   pager:
     '`less`, `more` y RePág abren el [paginador](TERMINAL.es.md#salidas-largas). Tiene las teclas de less: `h` las lista y `q` vuelve atrás. Puedes escribir un número antes de una tecla: `40g` va a la línea 40. Si el comando sigue en marcha, Ctrl-C lo detiene y deja abierto el paginador.',
   views: {
@@ -224,7 +226,7 @@ export function keysPage(language: Language): string {
     keyTable(([place]) => AT_PROMPT.includes(place!)),
     page.taken,
     `## ${text.help.editor}`,
-    table([key, effect], text.editorKeys),
+    page.typing,
     page.editor,
     `## ${text.places.pager}`,
     page.pager,
