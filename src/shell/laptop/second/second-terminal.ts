@@ -17,6 +17,8 @@ export interface RunningCommand {
   readonly command: string;
   /** Its last lines. */
   readonly lines: readonly string[];
+  /** Set once it has ended by itself. */
+  readonly exitCode?: number | undefined;
 }
 
 /** A command that has ended by itself with an error. */
@@ -45,6 +47,7 @@ interface Entry extends Work {
   isOffstage?: boolean;
   readonly start: LineStart;
   state: 'running' | 'interrupted' | 'over';
+  exitCode?: number;
 }
 
 /** Where a line was typed, and the range of the world's inputs from then to the next line. */
@@ -110,7 +113,9 @@ export class SecondTerminal {
 
   /** What a pane shows, oldest first. */
   shown(): readonly RunningCommand[] {
-    return this.#entries.filter(isShown).map(({ command, tail }) => ({ command, lines: tail.lines }));
+    return this.#entries
+      .filter(isShown)
+      .map(({ command, exitCode, tail }) => ({ command, lines: tail.lines, exitCode }));
   }
 
   /** Moves the running line here, if only Ctrl-C would end it. Its `run` then returns. @returns whether it has moved */
@@ -240,6 +245,7 @@ export class SecondTerminal {
   #noteEnd(entry: Entry, exitCode: number): void {
     const { command, state, tail } = entry;
     entry.state = 'over';
+    entry.exitCode = exitCode;
     // A higher status means that a signal has ended it, as `kill %1` does.
     if (state === 'interrupted' || exitCode >= INTERRUPTED) this.#entries = this.#alive;
     else if (exitCode !== 0) this.#failures.push({ command, exitCode });

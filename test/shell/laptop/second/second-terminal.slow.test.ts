@@ -69,6 +69,12 @@ test('load from a pod goes on until its name is needed, and a loop takes its she
   expect(shell.place()).toMatchObject({ kind: 'machine', isNested: false });
 });
 
+test('a line that has ended by itself is shown with its exit status until the next one', async () => {
+  const { second, type } = openDemo();
+  await type(FORWARD, 'kubectl get deployments -w', 'kubectl delete pods --all', CURL);
+  expect(second.shown().map(({ exitCode }) => exitCode)).toEqual([1, undefined]);
+});
+
 test('loops make no time pass, and play alike each time', VARIATION, async () => {
   const play = async () => {
     const { second, type, world } = openDemo();

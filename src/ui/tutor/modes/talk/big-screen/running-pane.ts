@@ -12,15 +12,24 @@ export function runningRowsOf(layout: BigScreenBody['layout']): number {
   return layout === 'command' || layout === 'scene' || layout === 'improvise' ? 4 : 1;
 }
 
-/** @returns the newest commands that fit, each as one row of plain text. The last one has its last lines in the rows that are left */
+/**
+ * A command that has just ended comes last, because its last lines say why.
+ * @returns the newest commands that fit, each as one row of plain text. The last one has its last lines in the rows that are left
+ */
 export function runningPaneOf(running: readonly RunningCommand[], rows: number): RunningCommand[] {
-  const shown = rows > 0 ? running.slice(-Math.max(1, rows - 1)) : [];
+  const ordered = [...running.filter(isRunning), ...running.filter((each) => !isRunning(each))];
+  const shown = rows > 0 ? ordered.slice(-Math.max(1, rows - 1)) : [];
   const left = rows - shown.length;
-  return shown.map(({ command, lines }, index) => ({
+  return shown.map(({ command, exitCode, lines }, index) => ({
     command: clip(neutraliseLine(command.replace(/\\?\n\s*/g, ' ').replace(/ +/g, ' ')), widestLine),
     lines: (left > 0 && index === shown.length - 1 ? lines : [])
       .map((line) => clip(neutralise(withoutColours(line)), widestLine))
       .filter((line) => line.trim() !== '')
       .slice(-left),
+    exitCode,
   }));
+}
+
+export function isRunning({ exitCode }: RunningCommand): boolean {
+  return exitCode === undefined;
 }

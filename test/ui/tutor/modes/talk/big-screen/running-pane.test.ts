@@ -19,6 +19,11 @@ test.each<[string, string[], number, string[]]>([
   expect(runningPaneOf(running(...commands), rows).flatMap(({ command, lines }) => [command, ...lines])).toEqual(shown);
 });
 
+test('a command that has ended shows its last lines, although a newer one runs', () => {
+  const ended = { command: 'a', lines: ['lost connection to pod', '[Exit 1]'], exitCode: 1 };
+  expect(runningPaneOf([ended, ...running('b')], 4)).toEqual([{ command: 'b', lines: [] }, ended]);
+});
+
 test('what a command prints stays text', () => {
   const [pane] = runningPaneOf([{ command: 'a', lines: ['\u001b[31mred\u001b[0m\u001b[2J'] }], 2);
   expect(pane?.lines.join()).toMatch(/^red/);
