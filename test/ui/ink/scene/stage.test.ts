@@ -5,7 +5,7 @@ import type { TrafficView } from '../../../../src/ui/cluster/time/traffic-view.t
 import { drawByNode } from '../../../../src/ui/ink/scene/by-node/draw-by-node.ts';
 import type { SceneRoom } from '../../../../src/ui/ink/scene/parts/room.ts';
 import { createTheme } from '../../../../src/ui/ink/theme.ts';
-import { broken, good, warning } from '../../../../src/ui/pictures/facts/thing.ts';
+import { broken, good, type Thing, warning } from '../../../../src/ui/pictures/facts/thing.ts';
 import { withBeat } from '../../../../src/ui/pictures/scene/by-node/stage.ts';
 import type { ByNodeScene } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
 import { link } from '../../pictures/scene/samples.ts';
@@ -53,6 +53,19 @@ test.each([true, false])('a message moves along the lines from its sender to its
   });
   expect(columns[0]).toBeGreaterThan(0);
   expect(columns).toEqual([...new Set(columns)].sort((a, b) => a - b));
+});
+
+test.each([true, false])('a request straight to a pod is not drawn through the Service (large: %s)', (isLarge) => {
+  const scene = website();
+  const [visitor, pod, service] = [scene.visitors[0]!, scene.nodes[0]!.pods.listed[0]!, scene.entrances[0]![0]!];
+  const calling = (callee: Thing): string => {
+    const links = [...scene.links, link('traffic', visitor, callee)];
+    const trips = [{ key: '1', way: [...new Set([visitor.key, callee.key, pod.key])], isAnswered: true }];
+    return textOf({ ...scene, links, trips }, 78, 16, { isLarge, traffic: quiet });
+  };
+  expect(calling(service)).toMatch(/▸[ (]+Service web[\s\S]*━/);
+  expect(calling(pod)).toContain('▸ j424v');
+  expect(calling(pod)).not.toMatch(/▸[ (]+Service web|━/);
 });
 
 test('only the subject and the trouble are solid', () => {

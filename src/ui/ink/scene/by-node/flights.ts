@@ -5,6 +5,7 @@ import { recentHops } from '../../../pictures/scene/by-node/messages.ts';
 import { cellsAlong, type Point } from '../../canvas.ts';
 import type { Style } from '../../theme.ts';
 import { styleOfRevision } from '../parts/look.ts';
+import { podCalledBy } from './links.ts';
 import type { Sketch } from './sketch.ts';
 
 /** @returns the corners of a way that joins two cells along the row `y` */
@@ -49,10 +50,12 @@ function drawMessages(sketch: Sketch, traffic: TrafficView): void {
 
 /** The newest request, along the wire that it took. */
 function drawTrip(sketch: Sketch): void {
-  const { nodes, trips } = sketch.scene;
+  const { nodes, trips, visitors } = sketch.scene;
   const trip = trips.at(-1);
   const end = trip?.way.at(-1) ?? '';
-  const way = cellsAlong(sketch.wires.get(end) ?? []);
+  // The wires begin at a Service, which a request straight to a pod does not pass.
+  const isDirect = visitors.some((visitor) => visitor.key === trip?.way[0] && podCalledBy(sketch.scene, visitor));
+  const way = isDirect ? [] : cellsAlong(sketch.wires.get(end) ?? []);
   const pod = nodes.flatMap(({ pods }) => pods.listed).find(({ key }) => key === end);
   const style = trip?.isAnswered ? (styleOfRevision(pod?.revision) ?? 'good') : 'bad';
   highlight(sketch, way, style);

@@ -13,6 +13,12 @@ export function endsBetween({ links }: ByNodeScene, from: Thing, to: Thing): boo
   return links.some((link) => link.from === from.key && link.to === to.key && link.health === 'broken');
 }
 
+/** The pod that a visitor calls by its address or through a port-forward. No arrow then leads from that visitor to a Service. */
+export function podCalledBy({ links, nodes }: ByNodeScene, visitor: Thing | undefined): Thing | undefined {
+  const called = links.filter(({ from, kind }) => kind === 'traffic' && from === visitor?.key).map(({ to }) => to);
+  return nodes.flatMap(({ pods }) => pods.listed).find(({ key }) => called.includes(key));
+}
+
 /** Each fault of the network once. Its word names the machines at both ends. */
 export function networkFaultsOf({ links }: ByNodeScene): Link[] {
   return [...new Map(links.filter(({ kind }) => kind === 'network').map((link) => [link.word, link])).values()];

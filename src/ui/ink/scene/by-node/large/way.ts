@@ -6,7 +6,7 @@ import type { Point } from '../../../canvas.ts';
 import { type Area, drawBlock, writeLabel } from '../../../shapes.ts';
 import type { Style } from '../../../theme.ts';
 import { stateStyles, styleOfRevision } from '../../parts/look.ts';
-import { endsBetween, wiresOf } from '../links.ts';
+import { endsBetween, podCalledBy, wiresOf } from '../links.ts';
 import { signOfThing } from '../signs.ts';
 import type { Sketch } from '../sketch.ts';
 import { isLit, lookOf } from './look.ts';
@@ -26,6 +26,8 @@ export function drawWay(sketch: Sketch, area: Area): Point {
   const [[visitor], [whole = []]] = [visitors, entrances];
   const entrance = whole.slice(-2);
   const { x, y, width, height } = area;
+  const pod = podCalledBy(scene, visitor);
+  const client = pod ? undefined : visitor;
   const hasRoute = entrance.length > 1;
   const [names = 0, caller = 0, address = 0, target = 0] = columns[hasRoute ? 'beforeRoute' : 'beforeService'].map(
     (share) => x + Math.round(share * width),
@@ -41,11 +43,12 @@ export function drawWay(sketch: Sketch, area: Area): Point {
   if (dns) {
     const texts = dns.isMissing ? [words.without(dns.name), dns.name] : [`${glyphs[dns.health]} ${dns.name}`];
     drawBlock(sheet, lookOf(dns, scene), between(x, names), ...texts);
-    if (visitor) arrow(caller - 1, names, words.byName, isDown(dns) ? 'bad' : styleTo(dns));
+    if (client) arrow(caller - 1, names, words.byName, isDown(dns) ? 'bad' : styleTo(dns));
   }
   if (visitor) drawVisitor(sketch, visitor, between(caller, address));
+  if (pod) sheet.write(address, y + Math.floor((height - 1) / 2), `▸ ${pod.name}`, 'dim', target - address - 1);
   const step = Math.floor((x + width + arrowWidth - target) / Math.max(1, entrance.length));
-  let [before, end]: [Thing | undefined, number] = [visitor, address];
+  let [before, end]: [Thing | undefined, number] = [client, address];
   for (const [index, thing] of entrance.entries()) {
     const left = target + index * step;
     if (before) arrow(end, left - 1, words.byAddress, endsBetween(scene, before, thing) ? 'bad' : styleTo(thing));

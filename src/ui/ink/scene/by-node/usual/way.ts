@@ -9,7 +9,7 @@ import { firstThatFits, isEmpty, type Phrase, separated, span, widthOf } from '.
 import { pillOf } from '../../parts/things.ts';
 import { answerOf, stripOf, visitorName } from '../../parts/visitor.ts';
 import { wayAlong } from '../flights.ts';
-import { endsBetween, wiresOf } from '../links.ts';
+import { endsBetween, podCalledBy, wiresOf } from '../links.ts';
 import type { NodeBrush, Sketch } from '../sketch.ts';
 
 export interface Way {
@@ -35,6 +35,8 @@ function arrowBetween(from: Thing | undefined, to: Thing | undefined, { scene }:
   if (!from || !to) return [];
   const isLinked = scene.links.some((link) => link.from === from.key && link.to === to.key);
   if (from.shape === 'route' && !isLinked) return [span('  ')];
+  const pod = from.shape === 'visitor' && !isLinked ? podCalledBy(scene, from) : undefined;
+  if (pod) return [span('─▸ ', 'border'), span(`${pod.name}  `)];
   return [endsBetween(scene, from, to) ? span('╌✗', 'bad') : span('─▸', 'border')];
 }
 
