@@ -48,10 +48,12 @@ export function talkCommands(tutor: Channel<TalkModel>, actor: () => TalkActor |
 
 /** @param chosen  the talk, if it was chosen from the list. Such a talk ends when the speaker leaves it */
 export function leaveTalk(tutor: Channel, workspaces: Workspaces, chosen: TalkActor | undefined): void {
-  const { endAgain, leaveAgain } = talkWords[tutor.state.language];
+  const { endAgain, leaveAgain, withoutProgress } = talkWords[tutor.state.language];
   if (!tutor.confirms('leaveTalk', chosen ? endAgain : leaveAgain)) return;
   chosen?.getSnapshot().context.presenter.forget();
   workspaces.leave();
+  // The lists of `learn --present` look like those of a new learner.
+  if (!chosen) tutor.say(withoutProgress);
 }
 
 /** Call before the speaker types or injects a fault. @returns false without a talk, and while its commands run unseen */

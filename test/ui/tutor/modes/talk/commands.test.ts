@@ -42,7 +42,7 @@ test.each<Row>([
   ['leaveShell', slowly, ['give endSlowly']],
   ['leaveTalk', {}, [`ask ${text.present.leaveAgain}`]],
   ['leaveTalk', { chosenTalk: {} }, [`ask ${text.present.endAgain}`]],
-  ['leaveTalk', again, ['leave']],
+  ['leaveTalk', again, ['leave', `say ${text.present.withoutProgress}`]],
   ['leaveTalk', { ...again, chosenTalk: {} }, ['forget', 'leave']],
 ])('%s acts on the talk (%#)', async (line, parts, calls) => {
   expect(await callsOf(line, base, parts)).toEqual(calls);
