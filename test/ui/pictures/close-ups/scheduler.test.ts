@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import type { KubeObject, Pod } from '../../../../src/sim/k8s/api/types.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
+import { closeUpInScene } from '../../../../src/ui/ink/close-ups/in-scene/close-up-in-scene.ts';
 import { gaugeOf, stackOf } from '../../../../src/ui/ink/close-ups/scheduler/parts.ts';
+import { createTheme } from '../../../../src/ui/ink/theme.ts';
 import type { SchedulerCloseUp } from '../../../../src/ui/pictures/close-ups/scheduler/data.ts';
 import { amountOf } from '../../../../src/ui/pictures/close-ups/scheduler/loads.ts';
 import { schedulerMechanism } from '../../../../src/ui/pictures/close-ups/scheduler/mechanism.ts';
@@ -679,6 +681,13 @@ test.each([
   const rows = rowsOf(picture, 5);
   const { blocks } = stackOf(rows[1]!, gaugeOf(picture, rows, cells), cells);
   expect(blocks.map(({ length }) => length).join(' ')).toBe(lengths);
+});
+
+test('in the terminal, the refusal of the node that got furthest comes first', () => {
+  const picture = pictureOf(arranged(waits, decides('a', nowhere)), 'pod/a');
+  const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
+  const text = closeUpInScene(picture, { width: 78, height: 7 }, theme).join('\n');
+  expect(text.match(/^\w+(?=: (Insufficient|untolerated))/gm)?.[0]).toBe('NodeResourcesFit');
 });
 
 test('the deciding plugin comes first, and the points that all nodes got complete the sum', () => {

@@ -89,8 +89,10 @@ function detailsOf(closeUp: SchedulerCloseUp, rows: readonly NodeRow[], width: n
     const line = (most: number) => [toWidth(about, aboutWidth), ...each.slice(0, most)].join('  ');
     return fitting([`${line(each.length)}  ${name}`, ...each.map((_, less) => line(each.length - less))], width);
   });
-  const reasons = rows.flatMap(({ verdict }) =>
-    verdict?.plugin ? `${verdict.plugin}: ${verdict.reasons.join(', ')}` : [],
-  );
+  // Often only the first line fits. The node that passed the most filters tells best why the pod waits.
+  const reasons = rows
+    .flatMap(({ verdict }) => (verdict?.plugin ? verdict : []))
+    .toSorted((a, b) => b.order - a.order)
+    .map(({ plugin, reasons }) => `${plugin}: ${reasons.join(', ')}`);
   return [...sums, ...new Set(reasons)];
 }
