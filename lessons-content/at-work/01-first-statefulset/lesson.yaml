@@ -53,10 +53,11 @@ steps:
   - { id: debrief }
 goals:
   back:
-    exists: pod/till-1
+    # The learner has to work out the number of replicas, so `like`, which would name it, comes last.
+    succeeds: "kubectl exec till-1 -- grep -q teas /data/sales || found 'No running till has the sale.' 'Ninguna caja en marcha tiene la venta.'"
     and:
+      - succeeds: "test $(kubectl get statefulset till -o jsonpath={.spec.replicas}) -le 2 || found 'More tills are open than needed.' 'Hay más cajas abiertas de las necesarias.'"
       - like: { target: statefulset/till, ready: true, has: { spec: { replicas: 2 } } }
-      - succeeds: "kubectl exec till-1 -- grep -q teas /data/sales || found 'till-1 does not have the sale.' 'till-1 no tiene la venta.'"
     stableFor: 1s
   freed:
     succeeds: "test $(kubectl get pvc -o name | grep -c /data-till-) -le 2 || found 'There are more claims than tills.' 'Hay más claims que cajas.'"
