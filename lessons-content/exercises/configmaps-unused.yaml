@@ -22,7 +22,7 @@ hints:
   - en: A ConfigMap does not know who uses it. `kubectl describe` shows which ones a Deployment names.
     es: Un ConfigMap no sabe quién lo usa. `kubectl describe` muestra cuáles nombra un Deployment.
   - en: Look at every Deployment, also one without pods. Then use `kubectl delete configmap`. If you deleted too much, type `undo`.
-    es: Mira todos los Deployments, también el que no tiene pods. Después usa `kubectl delete configmap`. Si borraste de más, escribe `undo`.
+    es: Mira todos los Deployments, también el que no tiene pods. Después usa `kubectl delete configmap`. Si borraste de más, escribe `deshacer`.
 solutions:
   - |
     kubectl get configmaps

@@ -39,7 +39,7 @@ hints:
   - en: "`-l` takes a selector, in which a comma means “and”. Try it with `kubectl get` first."
     es: "`-l` recibe un selector, en el que una coma significa «y». Pruébalo antes con `kubectl get`."
   - en: "`kubectl delete pods` takes the same selector, and `echo TEXT > FILE` saves it. If you deleted too much, type `undo`."
-    es: "`kubectl delete pods` acepta el mismo selector, y `echo TEXTO > ARCHIVO` lo guarda. Si borraste de más, escribe `undo`."
+    es: "`kubectl delete pods` acepta el mismo selector, y `echo TEXTO > ARCHIVO` lo guarda. Si borraste de más, escribe `deshacer`."
 solutions:
   - |
     kubectl get pods -l team=<team>,env=<env>

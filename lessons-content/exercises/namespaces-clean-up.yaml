@@ -28,7 +28,7 @@ hints:
   - en: Compare `kubectl get namespaces` with the Deployments of all namespaces, which `-A` lists.
     es: Compara `kubectl get namespaces` con los Deployments de todos los namespaces, que `-A` lista.
   - en: "`kubectl delete namespace` also deletes everything in it. If you deleted too much, type `undo`."
-    es: "`kubectl delete namespace` también borra todo lo que contiene. Si borraste de más, escribe `undo`."
+    es: "`kubectl delete namespace` también borra todo lo que contiene. Si borraste de más, escribe `deshacer`."
 solutions:
   - |
     kubectl get namespaces

@@ -25,7 +25,7 @@ hints:
   - en: After a crash, the node starts the container again, and counts that. List the pods with `kubectl get`.
     es: Tras una caída, el nodo vuelve a arrancar el contenedor, y lleva la cuenta. Lista los pods con `kubectl get`.
   - en: Read the column `RESTARTS`, then use `kubectl delete`. If you have deleted a wrong pod, type `undo`.
-    es: Lee la columna `RESTARTS` y después usa `kubectl delete`. Si borraste un pod que no era, escribe `undo`.
+    es: Lee la columna `RESTARTS` y después usa `kubectl delete`. Si borraste un pod que no era, escribe `deshacer`.
 solutions:
   - |
     kubectl get pods

@@ -26,7 +26,7 @@ hints:
   - en: "`kubectl get secrets -o yaml` shows all values, in base64. The password may be under any key."
     es: "`kubectl get secrets -o yaml` muestra todos los valores, en base64. La contraseña puede estar bajo cualquier clave."
   - en: Decode each value with `echo`, `|` and `base64 -d`. If you have deleted a wrong Secret, type `undo`.
-    es: Decodifica cada valor con `echo`, `|` y `base64 -d`. Si borraste un Secret que no era, escribe `undo`.
+    es: Decodifica cada valor con `echo`, `|` y `base64 -d`. Si borraste un Secret que no era, escribe `deshacer`.
 solutions:
   - |
     kubectl get secrets -o yaml | grep -E ' (name|password|token):'

@@ -29,7 +29,7 @@ hints:
   - en: A Service's name says nothing about its pods. Its endpoints do, and `kubectl describe services` shows them.
     es: El nombre de un Service no dice nada de sus pods. Sus endpoints sí, y `kubectl describe services` los muestra.
   - en: Use `kubectl delete` on each Service whose line `Endpoints` has no address. If you have deleted a wrong one, type `undo`.
-    es: Usa `kubectl delete` con cada Service cuya línea `Endpoints` no tenga direcciones. Si borraste uno que no era, escribe `undo`.
+    es: Usa `kubectl delete` con cada Service cuya línea `Endpoints` no tenga direcciones. Si borraste uno que no era, escribe `deshacer`.
 solutions:
   - |
     kubectl describe services | grep -E '^(Name|Endpoints):'

@@ -37,7 +37,7 @@ hints:
   - en: The pod's events name what it waits for. Read them with `kubectl describe`.
     es: Los eventos del pod nombran lo que espera. Léelos con `kubectl describe`.
   - en: Change `name` and `storage` with `nano`, and apply the file. This cluster cannot resize a claim, so type `undo` if the size was wrong.
-    es: Cambia `name` y `storage` con `nano` y aplica el archivo. Este clúster no puede cambiar el tamaño de un claim, así que escribe `undo` si te equivocaste.
+    es: Cambia `name` y `storage` con `nano` y aplica el archivo. Este clúster no puede cambiar el tamaño de un claim, así que escribe `deshacer` si te equivocaste.
 solutions:
   - |
     kubectl describe pods -l app=<app> | tail -3

@@ -35,7 +35,7 @@ hints:
   - en: "`kubectl get pvc` lists the claims. A Deployment needs its claim even while it has no pods."
     es: "`kubectl get pvc` lista los claims. Un Deployment necesita su claim aunque ahora no tenga pods."
   - en: Look for `ClaimName` in `kubectl describe deployments`, and delete the other claims. If you have deleted a wrong one, type `undo`.
-    es: Busca `ClaimName` en `kubectl describe deployments`, y borra los demás claims. Si borraste uno que no era, escribe `undo`.
+    es: Busca `ClaimName` en `kubectl describe deployments`, y borra los demás claims. Si borraste uno que no era, escribe `deshacer`.
 solutions:
   - |
     kubectl get pvc

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { words } from '../../src/ui/tutor/core/tutor-words.ts';
 import { DICTIONARY, sourcePaths } from '../rules/support/dictionaries.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
@@ -89,4 +90,12 @@ test('Spanish texts use the English names of API server, control plane, service 
 test('Spanish texts say "la release", "la ServiceAccount", "el CRD" and, like the prompt, "la laptop"', () => {
   const masculine = '(?:el|los|un|del|al|este|otro|ningún) \\**(?:releases?|ServiceAccounts?|laptop)';
   expect(matchesIn(spanish, word(`${masculine}|(?:las?|una) CRDs?|portátil`))).toEqual([]);
+});
+
+test("Spanish texts ask for the tutor's words by the Spanish names that the screen offers", () => {
+  const asked = word(`(?:escribe|escribir|con|usa) \`(?:${words.map(({ en }) => en).join('|')})\``);
+  expect('Escribe `undo`, o un segundo `undo`, con `kubectl rollout undo`'.match(asked)).toEqual(['Escribe `undo`']);
+  // For authors, `slowly` is also a field.
+  const forLearners = spanish.filter((name) => !name.endsWith('AUTHORING.es.md'));
+  expect(matchesIn(forLearners, asked)).toEqual([]);
 });
