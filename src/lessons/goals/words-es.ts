@@ -94,7 +94,7 @@ export const spanish: Words = {
   labelled: (pod, label) => `${pod} tiene ${label}.`,
   podStatus: (pod, status) => `${pod} está en ${status}.`,
   runsUnready: (pod) => `${pod} está en marcha, pero no Ready.`,
-  noMorePods: 'No hay otros.',
+  noMorePods: 'No existe ninguno más.',
   runs: (pod, seen, wanted) => `${pod} ejecuta ${seen}${wanted ? `, no ${wanted}` : ''}.`,
   noProbe: (pod) => `${pod} no tiene readiness probe.`,
   probes: (seen, wanted) => `La readiness probe comprueba ${seen}${wanted ? `, no ${wanted}` : ''}.`,
@@ -108,7 +108,9 @@ export const spanish: Words = {
   oneTooMany: (target) => `Sobra ${located(target, 'en')}.`,
   notAmong: (what) => `Falta ${what}.`,
   counted: (seen, wanted, one, many) =>
-    seen === 0 ? `Todavía no hay ${many} así.` : `Hay ${counted(seen, one, many)} así, no ${wanted}.`,
+    seen === 0
+      ? `Aún no hay ${many} como pide el objetivo.`
+      : `Hay ${counted(seen, one, many)} como pide el objetivo, no ${wanted}.`,
   moreRights: (who) => `${who} tiene permisos de más.`,
   fewerRights: (who) => `A ${who} le faltan permisos.`,
   right: (verb, resource, namespace) =>

@@ -50,7 +50,7 @@ const spanish: PromptWords = {
     slowly: 'siguiente salto',
     solved: 'paso siguiente',
     waiting: 'saltar la espera',
-    different: 'usar el clúster esperado, o sigue jugando en el tuyo',
+    different: 'usar el clúster esperado (o sigue jugando en el tuyo)',
     repairedEarly: 'ya lo arreglaste: ver qué pasó',
     skippedTask: 'volver a la tarea pendiente',
   },

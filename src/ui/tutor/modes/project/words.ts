@@ -143,9 +143,9 @@ const spanish: ProjectWords = {
   instead: { skip: 'Saltar a la siguiente lección', next: 'Siguiente etapa' },
   trialCluster: 'clúster de la prueba',
   drawnTrial: {
-    running: (stage) => `▸ En vivo: el clúster de la prueba ${stage}`,
-    passed: (stage) => `✓ El clúster de la prueba ${stage}`,
-    failed: (stage) => `✗ El clúster de la prueba ${stage}`,
+    running: (stage) => `▸ En vivo: el clúster de la prueba «${stage}»`,
+    passed: (stage) => `✓ El clúster de la prueba «${stage}»`,
+    failed: (stage) => `✗ El clúster de la prueba «${stage}»`,
     look: '`mirar` lo abre',
     short: 'Prueba:',
     requests: 'Peticiones de tu programa, la última primero',

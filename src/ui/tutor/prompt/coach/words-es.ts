@@ -28,7 +28,7 @@ export const coachSpanish: typeof coachEnglish = {
   },
   stuck: '¿No sale? Escribe `pista`.',
   checked: 'Los objetivos se comprueban solos, y queda uno abierto: mira abajo qué dice, o escribe `pista`.',
-  tutorWord: (word, about) => `Escribe solo \`${word}\`: ${about}.`,
+  tutorWord: (word, about) => `Basta con escribir \`${word}\` (${about}).`,
   thatOption: (number) => `Para dar esa respuesta, escribe solo su número: \`${number}\`.`,
   answerByNumber: (count) => `Responde solo con un número, del 1 al ${count}.`,
   pastedPrompt: 'El `$` representa el prompt. Escribe solo lo que viene después.',
