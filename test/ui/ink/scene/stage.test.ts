@@ -41,6 +41,13 @@ test('with fewer rows it folds, and the fault stays in sight', () => {
   expectGolden('stage-folded', `${folded.join('\n\n')}\n`);
 });
 
+test("only a pod asks the cluster's DNS, and the laptop does not", () => {
+  const scene = staleRule();
+  const visitors = scene.visitors.map((visitor) => ({ ...visitor, key: 'laptop', name: 'laptop' }));
+  expect(textOf(scene, 78, 15)).toContain('by name');
+  expect(textOf({ ...scene, visitors }, 78, 15)).toMatch(/DNS +laptop/);
+});
+
 test('a request that was lost is drawn along its wire, up to the pod that is gone', () => {
   expect(textOf(staleRule(), 78, 15, { traffic: quiet })).toMatch(/┻━+▸.*\n.* ✗ /);
 });

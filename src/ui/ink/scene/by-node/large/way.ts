@@ -43,7 +43,8 @@ export function drawWay(sketch: Sketch, area: Area): Point {
   if (dns) {
     const texts = dns.isMissing ? [words.without(dns.name), dns.name] : [`${glyphs[dns.health]} ${dns.name}`];
     drawBlock(sheet, lookOf(dns, scene), between(x, names), ...texts);
-    if (client) arrow(caller - 1, names, words.byName, isDown(dns) ? 'bad' : styleTo(dns));
+    // A machine, whose key has no kind, does not ask the cluster's DNS.
+    if (client?.key.includes('/')) arrow(caller - 1, names, words.byName, isDown(dns) ? 'bad' : styleTo(dns));
   }
   if (visitor) drawVisitor(sketch, visitor, between(caller, address));
   if (pod) sheet.write(address, y + Math.floor((height - 1) / 2), `▸ ${pod.name}`, 'dim', target - address - 1);
