@@ -24,7 +24,7 @@ test('a node without power says so once, and its pods do not repeat it', () => {
 
 test.each([540, 700, 860])('at %i px, the state stays clear of the wire that comes down to the pod', (width) => {
   const { said, box } = drawnWithout('NotReady,cordoned', width);
-  const [{ x, y }] = said;
+  const { x, y } = said[0]!;
   const isBesideName = y === box.labels.find(({ text }) => text === 'node-1')!.y;
   expect(!isBesideName || x > box.width / 2).toBe(true);
 });
