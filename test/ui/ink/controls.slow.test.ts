@@ -73,12 +73,12 @@ test('a control interrupts the command of another one that waits for the cluster
 test('a control starts the replay once, stays during it, and then gets a motion', async () => {
   const screen = await open({ lessonId: 'controllers' });
   screen.click('[+]');
-  await screen.sees(/← 1\/\d →.*\s+.*\[-\] web 4 \[\+\].*\n.*━━▸ watch/);
+  await screen.sees(/← 1\/\d →.*\s+.*\[−\] web 4 \[\+\].*\n.*━━▸ watch/);
   screen.click('[+]');
   await screen.settled();
   screen.close();
   screen.tutor.cluster.pass(0, 60_000);
-  expect(screen.screen()).toMatch(/━━▸ .*\s+.*\[-\] web 5 \[\+\]/);
+  expect(screen.screen()).toMatch(/━━▸ .*\s+.*\[−\] web 5 \[\+\]/);
   expect(screen.tutor.state.isSlowly).toBe(false);
 
   await screen.run('kubectl scale deployment web --replicas=3');
@@ -174,10 +174,10 @@ test('a touch in a demo opens the shell, and the next key returns to the script'
   const replicas = () => offeredControls(screen.tutor.model()).find((control) => control.kind === 'replicas')!;
   expect(screen.screen()).not.toContain('[+]');
   touch(screen.tutor, stepOf(replicas(), 'more')!.key, screen.tutor);
-  await screen.sees('[-] web 4 [+]');
+  await screen.sees('[−] web 4 [+]');
   await screen.settled();
   screen.click('[+]');
-  await screen.sees('[-] web 5 [+]');
+  await screen.sees('[−] web 5 [+]');
   await screen.settled();
   screen.tutor.give('endSlowly');
   screen.press('f9');

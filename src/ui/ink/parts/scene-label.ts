@@ -67,7 +67,7 @@ export function controlsRow(controls: readonly PictureControl[], model: Terminal
   return row;
 }
 
-/** `[● node-1]`, `[-] web 3 [+]`, `[delete jw7zc]`, `[Write]` */
+/** `[● node-1]`, `[−] web 3 [+]`, `[delete jw7zc]`, `[Write]` */
 function controlRow(control: PictureControl, { state, theme }: TerminalModel): Row {
   const name = neutraliseLine(control.name);
   const pressed = (text: string, pressable: ControlButton | undefined, isOff = false): Row =>
@@ -79,7 +79,7 @@ function controlRow(control: PictureControl, { state, theme }: TerminalModel): R
       return pressed(`${control.isOn ? '●' : '✗'} ${name}`, buttonOf(control), !control.isOn);
     case 'replicas':
       return joined(
-        pressed('-', stepOf(control, 'fewer')),
+        pressed('−', stepOf(control, 'fewer')),
         ` ${name} ${control.count} `,
         pressed('+', stepOf(control, 'more')),
       );

@@ -2,7 +2,7 @@
 import type { PodBlock, SchedulerCloseUp } from '../../../pictures/close-ups/scheduler/data.ts';
 import { listOf, type NodeRow, rowsOf, summandsOf } from '../../../pictures/close-ups/scheduler/rows.ts';
 import { glyphs } from '../../../words/health.ts';
-import { cells, toWidth, wrap } from '../../../words/line.ts';
+import { cells, clip, toWidth, wrap } from '../../../words/line.ts';
 import { shortened } from '../../../words/shortened.ts';
 import type { Canvas, Point } from '../../canvas.ts';
 import type { Area, RowSpace } from '../../shapes.ts';
@@ -64,7 +64,7 @@ function drawNode(canvas: Canvas, row: NodeRow, { size, blocks, used, trial }: S
 function blockText({ label, isLeaving }: PodBlock, length: number): string {
   if (length < 3) return '■▌'.slice(-length);
   const [room, filler] = [length - 2, isLeaving ? '×' : '■'];
-  const name = isLeaving || room < Math.min(3, label.length) ? '' : label.slice(0, room);
+  const name = isLeaving || room < Math.min(4, label.length) ? '' : clip(label, room);
   return `[${name.padEnd(room, filler)}]`;
 }
 

@@ -112,7 +112,7 @@ function detailsOfService(service: Service): Detail[] {
   if (externalName !== undefined) return [address(externalName)];
   return [
     ...Object.entries(selector).map(([name, value]): Detail => ({ kind: 'selector', name, value })),
-    ...(clusterIP === '' ? [] : [clusterIP === 'None' ? address('None', 'headless') : address(at(clusterIP))]),
+    ...(clusterIP === '' ? [] : [address(clusterIP === 'None' ? 'headless' : at(clusterIP))]),
     ...textsAt(service, 'status.loadBalancer.ingress.ip').map((ip) => address(at(ip), 'EXTERNAL-IP')),
     ...textsAt(service, 'spec.ports.nodePort').map((port) => address(`:${port}`, 'NodePort')),
   ];
