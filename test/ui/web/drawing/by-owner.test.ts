@@ -46,6 +46,15 @@ describe.each([['laptop'], ['phone']] as const)('on a %s', (device) => {
     expect(drawing.wires.filter(({ kind }) => kind === 'request')).toHaveLength(scene.links.length);
   });
 
+  it.each([
+    ['beside an Ingress', samples.fork.groups[0]!.entrance],
+    ['alone', samples.fork.groups[0]!.entrance.filter(({ kind }) => kind !== 'Ingress')],
+  ])('a Gateway %s is drawn with its visitor and its routes', (_, entrance) => {
+    const scene = { ...samples.fork, groups: [{ ...samples.fork.groups[0]!, entrance }] };
+    const keys = [...scene.groups[0]!.visitors, ...entrance].map(({ key }) => key);
+    expect(drawByOwner(scene, room).shapes.map(({ key }) => key)).toEqual(expect.arrayContaining(keys));
+  });
+
   it('a selector ticks the labels that it has matched, and lights only the pods that have them all', () => {
     const drawing = drawByOwner(samples.labels, room);
     expect(textsOf(drawing)).toEqual(expect.arrayContaining(['✓ app=web', '✓ env=prod', 'env=test']));

@@ -2,7 +2,7 @@
 import { type Fork, forkOf } from '../../../pictures/scene/by-owner/fork.ts';
 import type { Group } from '../../../pictures/scene/cluster-scene.ts';
 import { cardPiece } from '../shapes/card.ts';
-import { loose, nothing, type Piece, type Placed, placed, row, stack, within } from '../shapes/piece.ts';
+import { flow, loose, nothing, type Piece, type Placed, placed, row, stack, within } from '../shapes/piece.ts';
 import { tallyPiece, visitorPiece } from '../shapes/visitor.ts';
 import type { OwnerContext } from './form.ts';
 import { layersPiece } from './layers.ts';
@@ -10,19 +10,26 @@ import { type TierPiece, tierPiece } from './tier.ts';
 
 /** Its name and its address then share a line. */
 const lowVisitorWidth = 230;
+/** The room for the wires between the rows of an entrance that is too wide for one. */
+const foldDrop = 18;
 
 /** @param isAlone  the scene has no other group */
 export function applicationPiece(context: OwnerContext, group: Group, width: number, isAlone: boolean): Piece {
   const { isTight } = context;
   const gap = isTight ? 20 : 36;
   const isDown = context.form.tiers === 'down';
+  const fork = forkOf(group.entrance, context.scene.links);
   const visitors = stack(
-    group.visitors.map((visitor) => visitorPiece(context, visitor, isDown ? lowVisitorWidth : undefined)),
+    group.visitors.map((visitor) => visitorPiece(context, visitor, isDown && !fork ? lowVisitorWidth : undefined)),
     6,
   );
-  const fork = forkOf(group.entrance, context.scene.links);
   const entrance = fork ? forkPieces(context, fork, gap) : group.entrance.map((thing) => cardPiece(context, thing));
-  const start = row([visitors, ...entrance], gap);
+  const inOneRow = row([visitors, ...entrance], gap);
+  // Smaller cards are tried before an entrance is folded.
+  const isFolded = isTight && inOneRow.width > width;
+  const folded = () =>
+    fork ? foldedFork(context, fork, visitors, width) : flow([visitors, ...entrance], width, [gap, foldDrop]);
+  const start = isFolded ? folded() : inOneRow;
   if (context.form.tiers === 'layers') return layersPiece(context, start, group.tiers, width);
   const services = group.tiers.map((tier) =>
     row(
@@ -30,16 +37,17 @@ export function applicationPiece(context: OwnerContext, group: Group, width: num
       gap / 2,
     ),
   );
-  if (isDown) return stack([start, downwards(context, group, services, width)], 8, 0);
+  if (isDown) return stack([start, downwards(context, group, services, width)], isFolded ? foldDrop : 8, 0);
   const tiers = tiersOf(context, group, width, gap, isAlone && group.entrance.length === 0);
   const [first] = group.visitors;
   const tally = first && !isTight ? loose(`tally ${first.key}`, tallyPiece(context, first.visits)) : nothing;
   const parts = { start, services, tiers, tally, gap, drop: isTight ? 18 : 38 };
   // A route that chooses between Services stands above them.
   const routed = context.scene.links.filter(({ from }) => from === group.entrance.at(-1)?.key);
-  const beside = routed.length > 1 || fork ? undefined : inTwoRows(parts, width);
+  const beside = routed.length > 1 || fork || isFolded ? undefined : inTwoRows(parts, width);
   if (beside && beside.width <= width) return beside;
   const lower = inTwoRows({ ...parts, start: nothing, tally: nothing }, width);
+  if (isFolded) return stack([start, lower], foldDrop);
   // The cards end on one line, so that no wire to the row below passes behind the visitor.
   return stack(
     [row([visitors, ...entrance], gap, 1), lower],
@@ -55,6 +63,20 @@ function forkPieces(context: OwnerContext, { names, ways }: Fork, gap: number): 
     .toSorted((a, b) => b.routes.length - a.routes.length)
     .map(({ first, routes }) => row([cardPiece(context, first), stack(cards(routes), gap / 2, 0)], gap));
   return [...cards(names), stack(rows, gap / 2, 0)];
+}
+
+/** In a narrow room the ways lead downwards: an Ingress stands below the visitors, and each Gateway beside them, above its routes. */
+function foldedFork(context: OwnerContext, { names, ways }: Fork, visitors: Piece, width: number): Piece {
+  const gap = 28;
+  const cards = (things: Group['entrance']) => things.map((thing) => cardPiece(context, thing));
+  const gateways = ways.filter(({ first }) => first.kind === 'Gateway');
+  const others = ways.filter((way) => !gateways.includes(way)).map(({ first }) => first);
+  const left = stack([visitors, ...cards([...names, ...others])], foldDrop);
+  const most = (width - left.width) / gateways.length - gap;
+  const columns = gateways.map(({ first, routes }) =>
+    stack([cardPiece(context, first), flow(cards(routes), most, [8, 8])], foldDrop),
+  );
+  return row([left, ...columns], gap, 1);
 }
 
 function downwards(context: OwnerContext, { tiers }: Group, services: readonly Piece[], most: number): Piece {
