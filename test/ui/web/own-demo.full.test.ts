@@ -1,6 +1,6 @@
 /** A demo from one Markdown file, in a real browser. */
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'vitest';
@@ -31,4 +31,22 @@ inBrowser('the sandbox downloads its commands as a demo, which passes verify and
   await speaker.sees('A new setting');
   await speaker.press('Space');
   await speaker.sees('configmap/colours created');
+});
+
+inBrowser('the second terminal marks a port-forward that has lost its pod', async () => {
+  const file = join(mkdtempSync(join(tmpdir(), 'k8sd-demo-')), 'tunnel.md');
+  const commands = [
+    'kubectl run web --image=nginx:1.27; kubectl wait --for=condition=Ready pod/web',
+    'kubectl port-forward web 8080:80',
+    'kubectl delete pod web; curl localhost:8080',
+  ];
+  writeFileSync(file, ['# A tunnel', '## It breaks', '```sh', ...commands, '```'].join('\n'));
+  const [talk] = await serveWith('learn', file, '--present', '--browser');
+  const speaker = await visit(talk!);
+  await speaker.page.locator('.talk .headline', { hasText: 'A tunnel' }).waitFor();
+  for (const result of ['It breaks', 'condition met', 'Forwarding from', 'lost connection to pod']) {
+    await speaker.press('Space');
+    await speaker.sees(result);
+  }
+  expect(await speaker.page.locator('.running [data-exit-code="1"]').innerText()).toBe(commands[1]);
 });

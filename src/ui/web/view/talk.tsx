@@ -73,13 +73,14 @@ export function TalkView({ frame, talk }: { readonly frame: Frame; readonly talk
 
 /** A screen reader announces the commands, and reads their lines only on request, because these keep coming. */
 function Running({ commands, hint, isFolded, name }: RunningPane) {
+  const newest = commands.findLastIndex(({ exitCode }) => exitCode === undefined);
   return (
     <section className="running" aria-label={name} data-folded={isFolded || undefined}>
       <div role="status">
-        {commands.map(({ command }, index) => (
-          <p key={index}>
+        {commands.map(({ command, exitCode }, index) => (
+          <p key={index} data-exit-code={exitCode}>
             <code>{command}</code>
-            {hint && index === commands.length - 1 && <small>{hint}</small>}
+            {hint && index === newest && <small>{hint}</small>}
           </p>
         ))}
       </div>
