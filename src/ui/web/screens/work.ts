@@ -138,7 +138,7 @@ function mainButton(model: PageModel): Button[] {
   // The waiting command is mostly the editor, from which the learner wants to try. The prompt has a button that stops it.
   const keepsTry = project !== undefined && model.terminal?.isBusy === true;
   if (next?.kind === 'wayOut' && !keepsTry)
-    return main(`${next.label} (${shownAs(next.key)})`, { kind: 'key', name: next.key });
+    return main(withKey(next.label, shownAs(next.key), model), { kind: 'key', name: next.key });
   if (isCommandInPrompt(model) || isComposing(model) || (state.isSlowly && model.terminal?.editor.line))
     return main(words.run, { kind: 'key', name: 'enter' });
   // Unlike Enter, this command does nothing if the replay has ended before the press arrives.
@@ -159,6 +159,11 @@ function mainButton(model: PageModel): Button[] {
   return main(isAnswered ? text.prompt.step.read : next.label, { kind: 'enter' });
 }
 
+/** A phone has no such key, and no room for its name. */
+function withKey(label: string, key: string, { pixels }: PageModel): string {
+  return pixels < widePixels ? label : `${label} (${key})`;
+}
+
 function isComposing({ terminal }: PageModel): boolean {
   return terminal?.choices !== undefined && terminal.editor.line !== '';
 }
@@ -167,9 +172,7 @@ function otherButtons(model: PageModel): Button[] {
   const { lesson, policy, state, step, text } = model;
   const words = (...commands: readonly (WordCommand | false)[]) =>
     commands.flatMap((command) => (command ? wordButton(command, model) : []));
-  // A phone has no Esc, and no room for its name.
-  const escapeKey = model.pixels < widePixels ? '' : ' (Esc)';
-  if (state.isSlowly) return [commandButton('endSlowly', text.prompt.skipReplay + escapeKey)];
+  if (state.isSlowly) return [commandButton('endSlowly', withKey(text.prompt.skipReplay, 'Esc', model))];
   if (policy.grading === 'atEnd') return [...words('back', 'next'), flagButton(model), examEndButton(model)];
   if (model.textPage) return [];
   if (!lesson) return words('faults', 'slowly', 'undo');

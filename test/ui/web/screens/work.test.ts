@@ -50,6 +50,15 @@ test('where the cluster is not as a step expects, the main button names only wha
   expect(buttons.at(-1)).toMatchObject({ label: 'Get the expected cluster', action: { kind: 'enter' } });
 });
 
+test.each([
+  [1_280, 'Stop (Ctrl-C)'],
+  [390, 'Stop'],
+])('at %d pixels, the button that ends a command says "%s"', (pixels, label) => {
+  const model = modelOf({});
+  const terminal = model.terminal && { ...model.terminal, isBusy: true, isWaiting: true };
+  expect(workOf({ ...model, pixels, terminal }, 'lesson').buttons.at(-1)?.label).toBe(label);
+});
+
 test('the debrief makes room for a verdict that comes with it, but not for those of earlier steps', () => {
   const hasNewOutput = (shownAt: number) => {
     const verdict = { shownAt, isPrediction: true, chosen: 'a', answer: 'a', isRight: true, seen: '' };
