@@ -92,7 +92,7 @@ function Items({ items: [title, ...others] }: { readonly items: readonly HeaderI
     <>
       <div className="title">
         <h1>{title?.text}</h1>
-        <p>{inLine.reverse().join(' · ')}</p>
+        <p>{inLine.filter(Boolean).reverse().join(' · ')}</p>
       </div>
       {others.map((item, index) => item.role === 'countdown' && <CountdownView key={index} {...item} />)}
     </>
