@@ -1,5 +1,6 @@
 /** The big screen of a talk: on the projector, on a follower's phone, and the speaker's notes. */
 
+import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import type { PictureControl } from '../../pictures/controls/control.ts';
 import { describeScene } from '../../pictures/scene/describe-scene.ts';
@@ -86,8 +87,13 @@ export function followedTalkOf(model: PageModel): Partial<Frame> | undefined {
       remark: beat.isPaused ? model.text.present.paused : undefined,
     },
     figure: figureFor(layout, scenery, model),
-    output: output.length > 0 ? blocksOf(output, '') : undefined,
+    output: output.length > 0 ? blocksOf(output.map(withWholePrompt), '') : undefined,
   };
+}
+
+/** The room shortens the speaker's prompt, by which `blocksOf` finds a command. */
+function withWholePrompt(line: string): string {
+  return line.startsWith('$ ') ? laptopPrompt + line.slice(2) : line;
 }
 
 function paneOf(
