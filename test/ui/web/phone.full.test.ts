@@ -104,3 +104,29 @@ inBrowser('a scene leaves room for the task, and the first page then begins with
   await learner.sees('Continuar');
   expect((await boxOf(learner, '.pitch .highlighted')).y).toBeLessThan(300);
 });
+
+inBrowser('the output of an earlier question leaves a statechart its size', async () => {
+  const learner = await open('impatient-probe');
+  const { page } = learner;
+  await page.setViewportSize({ width, height: 844 });
+  await learner.taps('Ejecutar: kubectl logs');
+  await page.locator('.option').first().tap();
+  await learner.taps('Paso siguiente');
+  await learner.taps('Ejecutar: kubectl events');
+  await page.locator('.output .verdict').waitFor();
+  await learner.taps('Paso siguiente');
+  await page.locator('.work[data-asking]').waitFor();
+  await expect.poll(async () => (await boxOf(learner, '.output')).height).toBeLessThan(100);
+  expect((await boxOf(learner, '.pane')).height).toBeGreaterThan(330);
+});
+
+inBrowser('beside the editor, only the files of the text can be tapped, because the shell is hidden', async () => {
+  const { page } = await open('kubelet');
+  const tappable = `[...document.querySelectorAll('.reading :is(.usable, .term)')]
+    .filter((each) => getComputedStyle(each).pointerEvents !== 'none')
+    .map((each) => each.innerText)`;
+  expect(await page.evaluate(tappable)).toContain('kubectl apply');
+  await page.locator('.usable', { hasText: 'hello.yaml' }).tap();
+  await page.locator('.cm-content').waitFor();
+  expect(await page.evaluate(tappable)).toEqual(['hello.yaml']);
+});

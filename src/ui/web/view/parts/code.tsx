@@ -49,6 +49,7 @@ function Inline({
   return (
     <span
       className={use.kind === 'term' ? 'term' : 'usable'}
+      data-needs-shell={use.kind !== 'open' || undefined}
       role="button"
       tabIndex={0}
       title={{ term: undefined, type: words.toPrompt, run: words.open, open: words.open }[use.kind]}
