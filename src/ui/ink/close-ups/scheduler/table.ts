@@ -64,7 +64,9 @@ function drawNode(canvas: Canvas, row: NodeRow, { size, blocks, used, trial }: S
 function blockText({ label, isLeaving }: PodBlock, length: number): string {
   if (length < 3) return '■▌'.slice(-length);
   const [room, filler] = [length - 2, isLeaving ? '×' : '■'];
-  const name = isLeaving || room < Math.min(4, label.length) ? '' : clip(label, room);
+  // Three letters read as an abbreviation, such as `sys`, and more as a wrong name.
+  const shortened = room > 3 ? clip(label, room) : label.slice(0, room);
+  const name = isLeaving || room < Math.min(3, label.length) ? '' : shortened;
   return `[${name.padEnd(room, filler)}]`;
 }
 
