@@ -65,8 +65,8 @@ function blockText({ label, isLeaving }: PodBlock, length: number): string {
   if (length < 3) return '■▌'.slice(-length);
   const [room, filler] = [length - 2, isLeaving ? '×' : '■'];
   // Three letters read as an abbreviation, such as `sys`, and more as a wrong name.
-  const shortened = room > 3 ? clip(label, room) : label.slice(0, room);
-  const name = isLeaving || room < Math.min(3, label.length) ? '' : shortened;
+  const cut = room > 3 ? clip(label, room) : label.slice(0, room);
+  const name = isLeaving || room < Math.min(3, label.length) ? '' : cut;
   return `[${name.padEnd(room, filler)}]`;
 }
 
