@@ -485,7 +485,7 @@ inBrowser('a low embed loads when it comes into sight, opens at its step, and st
   const tutor = await serveWeb();
   const post = await serveFiles(
     () => `<input autofocus><p style="height: 200vh"></p>
-<iframe src="${tutor}en/learn/first-look.html?embed#step=5&theme=dark" width="680" height="420"></iframe>`,
+<iframe src="${tutor}en/learn/first-look.html?embed#step=6&theme=dark" width="680" height="420"></iframe>`,
   );
   const { page } = await visit(post.address);
   const frame = page.frames()[1]!;
@@ -494,7 +494,7 @@ inBrowser('a low embed loads when it comes into sight, opens at its step, and st
   expect(await frame.evaluate('getComputedStyle(document.body).colorScheme')).toBe('dark');
   expect(page.workers()).toEqual([]);
   await page.locator('iframe').scrollIntoViewIfNeeded();
-  await reader.sees('3/3');
+  await reader.sees('Welcome to nginx!');
   await frame.locator('.control-step').last().click();
   await reader.sees(/--replicas=4\s+deployment.apps\/web scaled/);
   await page.locator('input:focus').waitFor();

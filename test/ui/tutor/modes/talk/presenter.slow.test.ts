@@ -208,6 +208,7 @@ describe('the talk', () => {
         'close-up': true,
         vote: true,
         scene: false,
+        answer: true,
         table: true,
       });
 
