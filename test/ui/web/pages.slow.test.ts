@@ -46,7 +46,7 @@ inBrowser('arrows, Enter and Esc go through the entries and the course, and / se
   await presses('ArrowDown', 'ArrowRight', 'ArrowDown', 'ArrowDown');
   expect(await focused()).toContain('Your first pod');
   await presses('ArrowLeft', 'ArrowDown', 'ArrowDown');
-  expect(await focused()).toContain('Overview');
+  expect(await focused()).toContain('At work');
   await presses('Escape');
   await learner.sees(welcome);
   await presses('/');

@@ -154,7 +154,7 @@ describe('a learner plays my-scheduler', VARIATION, () => {
 
   test("the starter runs in the scheduler's place, and `output` counts a repeated line", async () => {
     await app.run('sleep 4; clear');
-    expect(app.screen()).toMatch(/╰ scheduler\.sh ╯/);
+    expect(app.screen()).toContain('( scheduler.sh ○ ) ( controllers )');
     expect(app.screen()).not.toMatch(/not running|✗/);
     await app.run('output');
     expect(app.screen()).toMatch(/· started\n.*│ web has no node \(×\d+\)/);
@@ -164,9 +164,7 @@ describe('a learner plays my-scheduler', VARIATION, () => {
     await app.run("next; echo 'while true; do echo; done' > scheduler.sh; clear");
     await app.run('sleep 1');
     await app.sees(/scheduler\.sh was stopped, because/);
-    expect(app.tutor.cluster.scene('en').notes).toContainEqual(
-      expect.objectContaining({ text: 'scheduler.sh stopped' }),
-    );
+    await app.sees('✗ scheduler.sh stopped');
     await app.run('solution use');
     await app.sees('scheduler.sh was started anew in your cluster.');
   });
@@ -185,7 +183,7 @@ describe('a learner plays my-scheduler', VARIATION, () => {
 
   test('the picture shows the trial while it runs and after its pass, and `look` opens it', async () => {
     await app.run('try');
-    await app.sees(/Live: the cluster of trial 1[\s\S]*┴ [\d.]+\/4 [\s\S]*╰ scheduler\.sh ╯ ╰ node-1 [█·]{4} ╯/);
+    await app.sees(/Live: the cluster of trial 1[\s\S]*cpu [█░]+ [\d.]+ of 4[\s\S]*\( scheduler\.sh /);
     await endOfTry();
     expect(app.screen()).toMatch(/✓ The cluster of trial 1.* look opens it[\s\S]*\d+ requests[\s\S]*Stage passed/);
     await app.run('look');
