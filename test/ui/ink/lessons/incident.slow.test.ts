@@ -36,6 +36,8 @@ function watchNight(app: OpenTutor) {
   const shown: number[] = [];
   const said: string[] = [];
   const timer = setInterval(() => {
+    // As the main loop does, also while a check is under way.
+    void checkGoals(app.tutor.run);
     app.tutor.refresh();
     const [, percent] = /the night in a copy… (\d+) %/.exec(app.screen()) ?? [];
     if (percent) shown.push(Number(percent));
