@@ -32,8 +32,10 @@ function mayKnowSecret(world: World, { asked, calls, route, server }: Way): bool
   return pod === undefined || secretFields.some((field) => valuesAt(pod, field).length > 0);
 }
 
-/** The first line of text, which is the title of a web page. Of a long line, the first clause. */
+/** The first line of text, which is the title of a web page. Of a long line, the first clause; of JSON, the first field. */
 export function headlineOf(page: string): string {
+  const [, name, value] = /^[\s[]*\{\s*"([^"]+)":\s*"?([^"{[,}\s][^",}\n]*)/.exec(page) ?? [];
+  if (value) return clip(neutraliseLine(`${name}: ${value}`), longestAnswer);
   const text = page.replace(/<(style|script)[^<]*|<[^>]*>?/g, '\n');
   const line = /.*[\p{L}\d].*/u.exec(text)?.[0].replace(/\s+/g, ' ').trim() ?? '';
   const clause = line.length > shortAnswer ? (/^.{6,}?(?=[:.,;] )/.exec(line)?.[0] ?? line) : line;
