@@ -38,7 +38,7 @@ export function lessonCommands(tutor: LessonChannel, parts: Parts) {
     run.cluster.slowly?.stop();
     for (let index = stepIndex; index < step; index++) run.next();
     for (let index = stepIndex; index > step; index--) run.back();
-    if (run.view(tutor.state.language).isFinished) void run.cluster.shell().second?.()?.endAll();
+    if (run.isFinished) void run.cluster.shell().second?.()?.endAll();
     sayIfUnsaved();
   };
   const stepBy = (steps: 1 | -1) => goTo((tutor.state.lesson?.stepIndex ?? 0) + steps);
