@@ -3,7 +3,7 @@ skills: [secrets]
 study: [first-secret]
 minutes: 2
 find: [<wrong>]
-draw: { key wrong: [password, PASSWORD, db-password, passwd] }
+draw: { key wrong: [db_password, PASSWORD, db-password, passwd] }
 setup: k create secret generic <secret> --from-literal=<key>=<word>
 breaks: |
   cat > <app>.yaml <<EOF

@@ -73,8 +73,9 @@ test('each exercise differs with other seeds', () => {
   expect(idsOf(files.filter(isSame))).toEqual([]);
 });
 
-test('no text gives a value that must be found, with any of several seeds', () => {
-  const givenIn = (file: TaskFile) => [1, 2, 3].flatMap((seed) => readExercise(file, seed, [])?.hidden.givenAway ?? []);
+test('no text gives a value that must be found, with enough seeds to draw each choice', () => {
+  const seeds = Array.from({ length: 40 }, (_, index) => index + 1);
+  const givenIn = (file: TaskFile) => seeds.flatMap((seed) => readExercise(file, seed, [])?.hidden.givenAway ?? []);
   expect(files.flatMap((file) => givenIn(file).map((value) => `${file.id}: ${value}`))).toEqual([]);
 });
 
