@@ -41,7 +41,8 @@ solutions:
 weak:
   - say: stopped
     when: [{ notRun: move-leader }]
-    run: ["ssh cp-1 'crictl stop $(crictl ps -q --name etcd)'"]
+    # With a timeout, etcd hands over. A killed member is back within a second, and may win the election.
+    run: ["ssh cp-1 'crictl stop --timeout 10 $(crictl ps -q --name etcd)'"]
 decoys:
   - ["ssh cp-2 'etcdctl move-leader $(etcdctl member list | grep cp-2 | cut -d, -f1)'"]
   - ["ssh cp-1 systemctl restart kubelet"]
