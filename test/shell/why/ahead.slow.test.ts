@@ -58,6 +58,14 @@ describe('what ends by itself has no origin', { timeout: SLOW }, () => {
     const lines = said.replaceAll('└─ ', '').split('\n');
     expect(lines).toEqual([...new Set(lines)]);
   });
+
+  test('a single restart under a fast clock does not recur when the right time reaches its timestamp', async () => {
+    const script = `kubectl create deployment web --image=busybox:1.36 --replicas=2 -- sh -c 'until [ -e /stop ]; do sleep 1; done; exit 1'
+      sleep 30; set -- $(kubectl get pods -o name)
+      fault inject clock-skew node-1 293; kubectl exec $1 -- touch /stop; sleep 10; fault heal all; sleep 30
+      kubectl exec $2 -- touch /stop; sleep 30`;
+    expect(await told('single', script)).toMatch(/^No fault found/);
+  });
 });
 
 describe('a fault is not promised to end', { ...VARIATION, timeout: SLOW }, () => {

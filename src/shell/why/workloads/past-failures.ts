@@ -5,7 +5,8 @@ import { containersOf, examined, surroundingsOf } from '../../../sim/cluster/obs
 import type { ContainerStatus, Pod } from '../../../sim/k8s/api/types.ts';
 import { wallMs } from '../../../sim/kernel/kernel.ts';
 import { parseTime } from '../../../sim/lib/time/time.ts';
-import { type Finding, finding, type Investigation, machineOfNode } from '../finding.ts';
+import { MILLISECOND } from '../../../sim/lib/units.ts';
+import { type Finding, finding, type Investigation, machineOfNode, processOfContainer } from '../finding.ts';
 import { hasFilledNode, whoTookMemory } from '../memory/memory.ts';
 import { refTo } from '../object-refs.ts';
 import { lastChangeUs } from '../past-inputs.ts';
@@ -42,15 +43,16 @@ const MAX_RUN_MS = 300_000;
 
 /** A pod that is ready now may be between two restarts, until its container has run clearly longer than last time. */
 export function whyRestarted(context: Investigation, pod: Pod): Finding | undefined {
-  const nowMs = wallMs(context.state, machineOfNode(context, pod.spec.nodeName));
-  const restarted = pod.status?.containerStatuses?.find(({ state, lastState }) => {
-    const { startedAt, finishedAt } = lastState?.terminated ?? {};
-    const [from = 0, to, again] = [startedAt, finishedAt, state?.running?.startedAt].map((each) => parseTime(each));
-    if (to === undefined || again === undefined || endedWithMachine(lastState?.terminated)) return false;
-    // A start in the future means that the clock has gone back since.
-    return again <= nowMs && nowMs - again < Math.min(to - from + STEADY_RUN_MS, MAX_RUN_MS);
+  const restarted = pod.status?.containerStatuses?.find((status) => {
+    const last = status.lastState?.terminated;
+    const [from = 0, to] = [last?.startedAt, last?.finishedAt].map((each) => parseTime(each));
+    if (to === undefined || endedWithMachine(last)) return false;
+    // The process knows its real age. The start time in the status is wrong if the machine's clock has been set since.
+    const startedUs = processOfContainer(context, status)?.startedAt;
+    const suspectedUs = Math.min(to - from + STEADY_RUN_MS, MAX_RUN_MS) * MILLISECOND;
+    return startedUs !== undefined && context.state.now - startedUs < suspectedUs;
   });
-  if (restarted === undefined) return whyFlaps(context, pod, nowMs);
+  if (restarted === undefined) return whyFlaps(context, pod);
   const ended = whyLastRunEnded(context, pod, restarted);
   return ended && { ...ended, mustRecur: true };
 }
@@ -58,7 +60,8 @@ export function whyRestarted(context: Investigation, pod: Pod): Finding | undefi
 /** How long a pod that has become ready late in its life is suspected of being so only at times. */
 const FLAP_MS = 60_000;
 
-function whyFlaps(context: Investigation, pod: Pod, nowMs: number): Finding | undefined {
+function whyFlaps(context: Investigation, pod: Pod): Finding | undefined {
+  const nowMs = wallMs(context.state, machineOfNode(context, pod.spec.nodeName));
   const ready = pod.status?.conditions?.find(({ type, status }) => type === 'Ready' && status === 'True');
   const sinceMs = parseTime(ready?.lastTransitionTime) ?? 0;
   const startsMs = (pod.status?.containerStatuses ?? []).map(({ state }) => parseTime(state?.running?.startedAt) ?? 0);
