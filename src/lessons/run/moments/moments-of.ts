@@ -97,7 +97,9 @@ function repairOf(chosen: Candidate | undefined, { atUs }: End): Repair {
   const text = describeChange(edit, differences, isTemporary);
   const isUnnamed =
     edit.kind === 'action' ? edit.at.startsWith('node/') : differences.length > 0 && !text.en.includes(edit.name);
-  return { at: edit.at, text, owner: isUnnamed ? shortName(edit.at) : '', atUs };
+  // A file on the laptop is drawn at kubectl, but its own name says more.
+  const owner = edit.kind === 'file' && edit.at === 'kubectl' ? edit.name : shortName(edit.at);
+  return { at: edit.at, text, owner: isUnnamed ? owner : '', atUs };
 }
 
 /**

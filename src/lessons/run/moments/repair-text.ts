@@ -29,7 +29,7 @@ function firstFitting(...wordings: string[]): string | undefined {
 }
 
 function wordingOf({ kind, name, before, after }: Change, differences: readonly Difference[], words: RepairWords) {
-  if (kind === 'action' || kind === 'restart') return firstFitting(name);
+  if (kind === 'action' || kind === 'restart') return firstFitting(words.ran(name), name);
   if (kind === 'start') return firstFitting(`${name} ${words.started}`);
   if (kind === 'rename') return firstFitting(`${before} → ${after}`, `→ ${after}`);
   if (before === undefined || after === undefined) {

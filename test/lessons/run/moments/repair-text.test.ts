@@ -78,6 +78,12 @@ test('a field needs no gender or number in Spanish', () => {
   expect(textOf('object', 'Node node-2', '{}', JSON.stringify({ taints })).es).toBe('añadiste taints');
 });
 
+test('a command is told as something that the learner ran, if there is room for the verb', () => {
+  const ran = (command: string) => textOf('restart', command, undefined, undefined);
+  expect(ran('kubectl exec')).toEqual({ en: 'ran kubectl exec', es: 'ejecutaste kubectl exec' });
+  expect(ran('x'.repeat(44)).en).toBe('x'.repeat(44));
+});
+
 test('a new object and a started program are named in both languages', () => {
   expect(textOf('object', 'Secret cafe-ca', undefined, '{}')).toEqual({
     en: 'Secret cafe-ca created',
