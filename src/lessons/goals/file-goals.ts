@@ -15,6 +15,7 @@ import { mismatchWords } from './mismatch-sentences.ts';
 import { absence } from './object-goals.ts';
 import { isLike, mismatchOf } from './object-pattern.ts';
 import { isSameQuantity, shortImage } from './spellings.ts';
+import type { Words } from './words-en.ts';
 
 export function unmetAnswer(world: World, { host, path, words: wanted, areNames }: PredicateOf<'answer'>) {
   const content = fileOn(world.kernel.state, host, normalPath(path));
@@ -106,10 +107,17 @@ export function unmetManifest(world: World, predicate: PredicateOf<'manifest'>):
     return lack(nothing, (words) => words.notInFile(name, target, closest));
   }
   const mismatch = mismatchOf(file.object, pattern, cluster);
-  if (mismatch) return explain(lack(nothing, ...mismatchWords(name, mismatch)), explainMismatch(name, mismatch));
+  const live = cluster.named(target);
+  if (mismatch) {
+    const [found, compared] = mismatchWords(name, mismatch);
+    // Some mismatches have no sentence. The goal would then stay open beside a repaired cluster, and give no reason.
+    const fallback: Sentence =
+      applied && live && isLike(live, pattern, cluster) ? (words) => words.onlyInCluster(name) : nothing;
+    const orFallback = (sentence: Sentence) => (words: Words) => sentence(words) || fallback(words);
+    return explain(lack(nothing, orFallback(found), compared && orFallback(compared)), explainMismatch(name, mismatch));
+  }
   const left = leftOver(name, content, lacks);
   if (left || !applied) return left;
-  const live = cluster.named(target);
   const notApplied: Sentence = (words) => words.notApplied(name);
   if (live === undefined) {
     const missing = absence(cluster, target);

@@ -143,6 +143,7 @@ export const english = {
   notInFile: (path: string, target: string, other?: string) =>
     `${path} describes ${other ? `${located(other, 'in')}, not` : 'no'} ${located(target, 'in')}.`,
   notApplied: (path: string) => `The cluster does not have what ${path} says.`,
+  onlyInCluster: (path: string) => `The cluster has the change, but ${path} does not.`,
   noContainer: (pods: string) => `No container of ${pods} runs.`,
   emptyLog: (pods: string) => `${pods} has logged nothing yet.`,
   logStale: (pods: string, seconds: number) => `${pods} has logged nothing in the last ${seconds} s.`,

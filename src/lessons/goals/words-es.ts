@@ -128,6 +128,7 @@ export const spanish: Words = {
   notInFile: (path, target, other) =>
     `${path} ${other ? `describe ${located(other, 'en')}, no` : 'no describe'} ${located(target, 'en')}.`,
   notApplied: (path) => `El clúster no tiene lo que dice ${path}.`,
+  onlyInCluster: (path) => `El clúster tiene el cambio, pero ${path} no.`,
   noContainer: (pods) => `No hay ningún contenedor de ${pods} en marcha.`,
   emptyLog: (pods) => `${pods} todavía no ha escrito nada en su log.`,
   logStale: (pods, seconds) => `${pods} lleva más de ${seconds} s sin escribir en su log.`,

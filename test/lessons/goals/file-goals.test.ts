@@ -61,6 +61,7 @@ const manifest = (name: string, more = '', kind = 'ConfigMap') =>
   `apiVersion: v1\nkind: ${kind}\nmetadata: { name: ${name} }\n${more}\n`;
 const PEA = manifest('menu', 'data: { soup: pea }');
 const NOT_APPLIED = 'The cluster does not have what m.yaml says.';
+const ONLY_IN_CLUSTER = 'The cluster has the change, but m.yaml does not.';
 const live = (data: string, last = '') =>
   `configmap/menu data: { ${data} }, annotations: { kubectl.kubernetes.io/last-applied-configuration: ${JSON.stringify(last)} }`;
 const WITH_CAKE = manifest('menu', 'data: { soup: pea, cake: lime }');
@@ -97,6 +98,12 @@ test.each<[string, string | undefined, string[], string[]]>([
   ['applied: true', PEA, [live('soup: pea, cake: lime', WITH_CAKE)], [NOT_APPLIED]],
   ['applied: true', PEA, [live('soup: pea', WITH_CAKE)], []],
   ['applied: true, has: { data: { cake: null } }', PEA, [live('soup: pea, cake: lime')], [NOT_APPLIED]],
+  [
+    'applied: true, has: { $not: { data: { soup: pea } } }',
+    PEA,
+    [live('soup: leek')],
+    [ONLY_IN_CLUSTER, '=', expect.stringContaining('soup: pea')],
+  ],
 ])('a manifest with { %s }, the content %j and the objects %j', (fields, content, objects, texts) => {
   const files = content === undefined ? {} : { 'laptop:/m.yaml': content };
   const goal = `manifest: { path: /m.yaml, target: configmap/menu, ${fields} }`;
