@@ -316,7 +316,9 @@ export class Coach implements Watcher<CoachedLine> {
     }
     const notice = hasFailed ? undefined : errorIn(situation);
     const states = statesIn(output, language);
-    if (this.#tutor.state.lesson?.hasQuestionAhead && states.length > 0) memory.waiting = states;
+    // A deletion names its namespace only in passing, so a later remark on that word would seem to come from nowhere.
+    const lasting = states.filter(({ id }) => id !== 'namespace');
+    if (this.#tutor.state.lesson?.hasQuestionAhead && lasting.length > 0) memory.waiting = lasting;
     // Remarks on how a command is typed wait for a later line, because the picture needs their room.
     const conveniences =
       isTouched || this.#tutor.state.lesson?.mode.policy.isPictureFirst ? [] : conveniencesIn(situation);

@@ -275,6 +275,12 @@ test('a state that was seen before a question is explained after its answer', as
   expect(await change({ hasQuestionAhead: false })).toEqual([states.Pending]);
 });
 
+test('the namespace in the message of a deletion is not explained later', async () => {
+  const { change, run } = open({ hasQuestionAhead: true });
+  await run(prints('kubectl delete pod a', 'pod "a" deleted from default namespace'));
+  expect(await change({ hasQuestionAhead: false })).toEqual([]);
+});
+
 test('a state that an open goal names is explained after 4 s, and 4 s after another remark', async () => {
   const goals = [
     { state: 'open', detail: 'it is Pending' },
