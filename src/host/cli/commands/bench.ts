@@ -42,6 +42,8 @@ export const runBench: CommandRun = async (parsed, context) => {
       context.stderr.write(`${benchmark.name} is skipped: it needs ${lacking}.\n`);
       continue;
     }
+    if (base !== undefined && !benchmark.comparesVersions)
+      context.stderr.write(`${benchmark.name} measures only this version; to compare, also run it in ${base}.\n`);
     try {
       const result = await inOwnProcess(benchmark.name);
       results.push(result);
