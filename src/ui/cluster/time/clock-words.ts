@@ -6,7 +6,7 @@ const english = {
   paused: 'paused',
   held: 'clock stopped',
   lent: 'for your command',
-  ranFor: (seconds: string) => `Time stands still again: it ran ${seconds} s, only for your command.`,
+  ranFor: (seconds: number) => `Time stands still again: it ran ${seconds} s, only for your command.`,
   speed: (speed: number) => `${speed}×`,
   resumeByKey: 'Time stands still: Space lets it run.',
   resumeByWord: 'Time stands still: `pause` lets it run.',

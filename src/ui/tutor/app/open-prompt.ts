@@ -130,7 +130,7 @@ export function openPrompt(
       const ranUs = clockBefore?.isPaused && isPaused ? atUs - clockBefore.atUs : 0;
       // A paused clock runs for a command that needs time. The usual milliseconds are not worth a line.
       if (ranUs >= 1_000_000 && tutor.model().policy.hasNotes)
-        tutor.say(tutor.model().text.clock.ranFor((ranUs / 1_000_000).toFixed(1)));
+        tutor.say(tutor.model().text.clock.ranFor(Math.round(ranUs / 1_000_000)));
       const index = running?.step === tutor.state.lesson?.stepIndex ? running?.index : undefined;
       if (coach) coach.watchers.commandEnded({ ...ended, index });
       else tutor.refresh();

@@ -89,7 +89,7 @@ test.each([
 });
 
 test.each([
-  ['lesson', { ranUs: 1_000_000 }, [`say ${text.clock.ranFor('1.0')}`]],
+  ['lesson', { ranUs: 1_000_000 }, [`say ${text.clock.ranFor(1)}`]],
   ['lesson', { ranUs: 999_999 }, []],
   ['lesson', { ranUs: 2_000_000, isPaused: false }, []],
   ['talk', { ranUs: 2_000_000 }, []],
