@@ -42,7 +42,8 @@ export function expectSceneFits(cluster: ClusterProvider): void {
       for (const line of lines) expect(cells(line), drawn).toBeLessThanOrEqual(room.width);
       expect(drawn).not.toMatch(/undefined|NaN/);
       // The last row of a close-up may quote a server's message, which has any length and is cut between words.
-      if (!isOfCluster(scene)) expect(drawn.replace(/(╰.*) …/, '$1')).not.toMatch(/[a-zá-ú ]…(?![-\w])/);
+      // A pod's name may be shortened, also at the end of its block.
+      if (!isOfCluster(scene)) expect(drawn.replace(/(╰.*) …/, '$1')).not.toMatch(/[a-zá-ú ]…(?![-\w\]])/);
     }
   }
 }
