@@ -151,6 +151,22 @@ describe('a Service', { timeout: 60_000 }, () => {
 });
 
 describe('a visitor', { timeout: 60_000 }, () => {
+  test.each([
+    ['a request that waits for a lost node is no wrong page', 'espresso', 'fault inject power node-2', false],
+    ['a page that its log refuses is one', 'cake', 'true', true],
+  ])('with a log: %s', async (_, wanted, fault, isWrong) => {
+    const { look, run } = await open('workers: 2');
+    const ask = `wget -q -T 1 -O - 10.96.0.80 | grep -q ${wanted} && echo ok || echo failed`;
+    await run(20, web, expose, pod('visitor', `while true; do sleep 1 & ${ask}; wait; done`));
+    await run(0, fault);
+    const words = new Set();
+    for (let moment = 0; moment < 100; moment++) {
+      await run(0.13);
+      words.add((await look(lessonOf(['service/web'], [], { requests: 'visitor' }))).visitor?.word);
+    }
+    expect([words.has('wrong page'), words.has('200 OK')]).toEqual([isWrong, !isWrong]);
+  });
+
   test('is any pod that keeps calling, and its strip has the revisions of pods that are gone', async () => {
     const { look, run } = await open();
     await run(20, web, expose, pod('visitor', loop('web')));

@@ -47,7 +47,7 @@ function callerOf(subject: Subject, sender: Sender): Caller {
   const steady = isSteady ? stripBySecond(subject, from, client, loop) : noStrip;
   const latest = steady.visits.at(-1)?.outcome;
   const hasResult = !trouble && !isEarly(subject, sender);
-  const result = hasResult ? resultOf(subject, sender, client === undefined || latest !== 'failed') : undefined;
+  const result = hasResult ? resultOf(subject, sender) : undefined;
   const strip = isSteady || !result ? steady : stripOfCommands(subject, sender, result);
   const words = trafficWords[language];
   const stateOf = ({ isWell, word }: Result): State => {

@@ -9,6 +9,7 @@ import { serviceNamed } from '../../subject/services.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { isBuilding } from '../objects/status.ts';
 import { withoutSecret } from '../secrets.ts';
+import { clientLinesOf } from './client-log.ts';
 import { answerOf, headlineOf } from './page.ts';
 import {
   destinationOf,
@@ -42,15 +43,14 @@ export interface Result {
 /** A program's request is the present for this long, because its next one follows soon. */
 const freshUs = 5_000_000;
 
-/** @param isLoggedWell  the client's own judgement, which also knows a wrong page */
-export function resultOf(subject: Subject, sender: Sender, isLoggedWell: boolean): Result | undefined {
+/** A client logs its judgement of a page within this time. */
+const judgedUs = 500_000;
+/** Enough for the requests of `freshUs`. */
+const lastLines = 50;
+
+export function resultOf(subject: Subject, sender: Sender): Result | undefined {
   const way = sender.requests.at(-1);
-  // An earlier request may time out after a later one was answered, so the failure in the log need not be a wrong page.
-  const { now } = subject.world;
-  const isLost = (each: Way) => hasFailed(each) || (each.answer === undefined && now - each.at > freshUs / 10);
-  const hasJustFailed = (each: Way) => isLost(each) && now - (each.endedAt ?? each.at) < 2 * freshUs;
-  const isRightPage = isLoggedWell || sender.requests.some(hasJustFailed);
-  const real = way && !isOutlived(subject, sender, way) ? resultOfWay(subject, sender, way, isRightPage) : undefined;
+  const real = way && !isOutlived(subject, sender, way) ? resultOfWay(subject, sender, way) : undefined;
   const ofGoal = resultOfGoals(subject, sender);
   if (!real || !ofGoal) return real ?? ofGoal;
   // A real request also tells its page and where it ended, but it may have failed for another reason.
@@ -99,8 +99,20 @@ function isOutlived(subject: Subject, sender: Sender, way: Way): boolean {
   return service !== undefined && server?.pod !== undefined && !ready.some(({ ip }) => ip === destinationOf(way));
 }
 
-function resultOfWay({ focus, language, world }: Subject, sender: Sender, way: Way, isLoggedWell: boolean): Result {
-  const isWell = !hasFailed(way) && isLoggedWell;
+/** Whether the client's log calls its last judged answer a failure. A failure that it logs at another time is a request without an answer. */
+function hasRefusedPage(world: World, { client, requests }: Sender): boolean {
+  // One line of the log may stand for several requests.
+  const hasJustFailed = (way: Way) => hasFailed(way) && world.now - (way.endedAt ?? way.at) < 2 * freshUs;
+  if (client === undefined || requests.some(hasJustFailed)) return false;
+  const lines = clientLinesOf(world, client, lastLines);
+  const lineAfter = ({ at, endedAt = at }: Way) =>
+    lines.find((line) => line.at >= endedAt && line.at < endedAt + judgedUs);
+  const judged = requests.findLast(lineAfter);
+  return judged !== undefined && lineAfter(judged)?.isAnswered === false;
+}
+
+function resultOfWay({ focus, language, world }: Subject, sender: Sender, way: Way): Result {
+  const isWell = !hasFailed(way) && !hasRefusedPage(world, sender);
   const code = isWell || hasFailed(way) ? outcomeOf(way) : 'wrongPage';
   return {
     request: requestOf(world, way),
