@@ -1,7 +1,7 @@
 /** Lessons on a low phone in Spanish, whose texts are the longest, in a real Chromium. */
 
 import { expect } from 'vitest';
-import { inBrowser, phone, serveWeb, sharedBrowser, smallestPrint, type Visitor } from './browser.ts';
+import { inBrowser, inStorage, phone, serveWeb, sharedBrowser, smallestPrint, type Visitor } from './browser.ts';
 
 const visit = sharedBrowser();
 const width = 390;
@@ -129,4 +129,33 @@ inBrowser('beside the editor, only the files of the text can be tapped, because 
   await page.locator('.usable', { hasText: 'hello.yaml' }).tap();
   await page.locator('.cm-content').waitFor();
   expect(await page.evaluate(tappable)).toEqual(['hello.yaml']);
+});
+
+inBrowser('the first page offers no Start to a learner whose progress is still loading', async () => {
+  const learner = await open('absent-guard');
+  const { page } = learner;
+  await learner.taps('Ejecutar: kubectl get deployment web');
+  await learner.taps('Ejecutar: kubectl get pods');
+  await learner.taps('Paso siguiente');
+  await learner.sees('paso 2 de');
+  await learner.taps('Inicio');
+  await learner.sees('Continuar');
+  const entriesTop = (await boxOf(learner, '.pitch .choice')).y;
+
+  let release = () => {};
+  const held = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route('**/worker.js', (route) => held.then(() => route.continue()));
+  await page.reload();
+  await learner.sees('Cargando tu progreso');
+  expect(await page.locator('.pitch .highlighted a').isVisible()).toBe(false);
+  expect((await boxOf(learner, '.pitch .choice')).y).toBe(entriesTop);
+  release();
+  await learner.sees('Continuar');
+
+  await page.goto(`${await serveWeb()}docs/index.html`);
+  await inStorage(learner, 'clear()');
+  await page.goto(await serveWeb());
+  await page.locator('.pitch .highlighted a[href*="first-look"]').waitFor();
 });

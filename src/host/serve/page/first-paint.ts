@@ -1,6 +1,6 @@
 /**
- * The script that runs before the page is first painted. It marks the root element with what the style sheet cannot read from the address:
- * the link's theme, and whether the page is embedded. It is ES5, like `browser-check.ts`.
+ * The script that runs before the page is first painted. It marks the root element with what the style sheet cannot read:
+ * the link's theme, whether the learner has progress, and whether the page is embedded. It is ES5, like `browser-check.ts`.
  */
 import { themes } from '../../../ui/web/site/link.ts';
 
@@ -18,6 +18,9 @@ export const firstPaint = `(function () {
     if (document.activeElement && document.activeElement.tagName === 'TEXTAREA') return;
     root.setAttribute('data-embed', innerHeight <= ${lowPixels} ? 'low' : 'tall');
   }
+  try {
+    if (localStorage.getItem('k8s-descompuesto.learner') === 'returning') root.setAttribute('data-returning', '');
+  } catch (forbidden) {}
   markTheme();
   addEventListener('popstate', markTheme);
   if (!/[?&]embed(=|&|$)/.test(location.search)) return;

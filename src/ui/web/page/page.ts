@@ -11,7 +11,15 @@ import { followPlace, leave, listenForHistory, reopen, root, urlOf } from './his
 import { listenForKeys } from './keys.ts';
 import { askToKeepStorage } from './persistence.ts';
 import { setPreference } from './preferences.ts';
-import { readStart, staticPageFor, staticPageIn, windowSize, withFirstPicture, withProgressNotice } from './start.ts';
+import {
+  noteProgress,
+  readStart,
+  staticPageFor,
+  staticPageIn,
+  windowSize,
+  withFirstPicture,
+  withProgressNotice,
+} from './start.ts';
 import { openWorker } from './worker-port.ts';
 
 /** Older output of the plain screen is removed, because a long page slows screen readers down. */
@@ -127,6 +135,7 @@ function showFrame(frame: Frame): void {
   const { handled, language } = frame;
   if (state.frame.handled === undefined && handled !== undefined) keepForOffline();
   else if (handled !== undefined && language !== state.frame.language) setPreference('language', language);
+  if (handled !== undefined) noteProgress(frame);
   change(handled === sent ? { frame, pending: [] } : { frame });
 }
 

@@ -1,5 +1,5 @@
 /** Small settings of this browser. Browsers may forbid storage, for example in a frame; the page then works without them. */
-type Preference = 'export-advice' | 'key' | 'language' | 'screen' | 'seat';
+type Preference = 'export-advice' | 'key' | 'language' | 'learner' | 'screen' | 'seat';
 
 export function preference(name: Preference): string | undefined {
   try {

@@ -51,10 +51,19 @@ export function staticPageIn(page: Document): StaticPage {
   return JSON.parse(page.getElementById('frame')?.textContent ?? '');
 }
 
-/** A static list is that of a newcomer, which looks like lost progress. Only a browser that has been here has the service worker. */
+/** A static list is that of a newcomer, which looks like lost progress. */
 export function withProgressNotice(frame: Frame): Frame {
-  const lacksProgress = (frame.home ?? frame.page) && navigator.serviceWorker?.controller;
+  const lacksProgress = (frame.home ?? frame.page) && preference('learner') === 'returning';
   return lacksProgress ? { ...frame, status: pageWords[frame.language].loadingProgress } : frame;
+}
+
+/** The progress takes a while to load, so `first-paint.js` reads from a preference whether there is any. @param frame  from the worker */
+export function noteProgress({ home, place }: Frame): void {
+  const isInOwnLesson = place?.lesson !== undefined && place.step === undefined;
+  if (!home && !isInOwnLesson) return;
+  const learner = home?.isReturning === false ? 'new' : 'returning';
+  if (preference('learner') !== learner) setPreference('learner', learner);
+  if (learner === 'new') delete document.documentElement.dataset['returning'];
 }
 
 /** While the worker sets up the cluster of an opener's first step, the picture of its static page stays. */
