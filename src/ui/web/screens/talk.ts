@@ -220,7 +220,9 @@ function optionsOf(
   });
 }
 
-function buttonsOf({ isImprovising, state, text: { keys, present } }: PageModel): Button[] {
+/** While the cluster starts there is no beat to go to. */
+function buttonsOf({ isImprovising, isLoading, state, text: { keys, present } }: PageModel): Button[] {
+  if (isLoading) return [];
   const forward = isImprovising ? pageWords[state.language].toScript : keys.beatForward;
   return [
     ...(state.bigScreen.parts ? [commandButton('parts', present.parts)] : []),

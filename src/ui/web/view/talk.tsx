@@ -159,6 +159,7 @@ function Controls({
       listening.abort();
     };
   }, []);
+  if (buttons.length === 0) return null;
   return (
     <nav className="talk-controls" data-awake={isAwake || undefined}>
       {room && <span role="status">{room.text}</span>}
