@@ -4,7 +4,18 @@ import type { PictureControl } from '../../../../src/ui/pictures/controls/contro
 import { type ByOwnerScene, noAttention, thingsOf } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
 import { drawByOwner } from '../../../../src/ui/web/drawing/by-owner/draw-by-owner.ts';
 import type { Drawing, Rectangle } from '../../../../src/ui/web/frame/drawing.ts';
-import { byOwner, detail, group, link, owner, pod, samples, thing, tier } from '../../pictures/scene/samples.ts';
+import {
+  byOwner,
+  detail,
+  group,
+  link,
+  owner,
+  pod,
+  samples,
+  thing,
+  tier,
+  visitor,
+} from '../../pictures/scene/samples.ts';
 
 const rooms = {
   laptop: { width: 858, height: 541 },
@@ -182,4 +193,34 @@ it("a lesson's button sits on its thing, and below the picture where its pod is 
   };
   expect(buttonsIn(2, rooms.phone)).toEqual(['pod: Hang', 'pod: Hang']);
   expect(buttonsIn(20, rooms.phone)).toEqual(['text: Hang p0']);
+});
+
+describe('a whole application in its namespace, on a phone', () => {
+  const sources = ['ConfigMap', 'Secret'].map((kind) => thing('setting', kind, 'booking'));
+  const owners = [owner('Deployment', 'booking', [pod('k4lwv'), pod('lbm27')])];
+  const tiers = [tier({ services: [thing('service', 'Service', 'booking')], owners, sources })];
+  const frame = thing('namespace', 'Namespace', 'shop');
+  const entrance = [thing('route', 'Ingress', 'booking')];
+  const drawn = (request: string, height: number) => {
+    const visitors = [visitor([], { request })];
+    const scene = byOwner([group(tiers, { entrance, frame, hasGuests: true, visitors })]);
+    return drawByOwner(scene, { width: 362, height });
+  };
+
+  it.each([260, 275, 290])('keeps its settings and its visitor in a room of %i px', (height) => {
+    expect(textsOf(drawn('http://book.cafe.example/', height))).toEqual(
+      expect.arrayContaining(['ConfigMap', 'Secret', 'visitor']),
+    );
+  });
+
+  it('has the name of the namespace at the bottom while the wire comes from above', () => {
+    const topOf = (key: string) => drawn('http://book.cafe.example/', 290).shapes.find((each) => each.key === key)!.y;
+    expect(topOf(frame.key)).toBeGreaterThan(topOf(entrance[0]!.key));
+  });
+
+  it('leaves out a visitor that asks for nothing before its settings', () => {
+    const texts = textsOf(drawn('', 220));
+    expect(texts).toEqual(expect.arrayContaining(['ConfigMap', 'Secret']));
+    expect(texts).not.toContain('visitor');
+  });
 });

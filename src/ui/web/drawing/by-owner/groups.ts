@@ -1,7 +1,7 @@
 /** The groups of a scene stand side by side or in rows, each inside its namespace or release. */
 import type { Group, Tier } from '../../../pictures/scene/cluster-scene.ts';
 import type { Size } from '../../frame/drawing.ts';
-import { boxPiece, marginOf } from '../shapes/card.ts';
+import { type BoxOptions, boxPiece, marginOf } from '../shapes/card.ts';
 import type { Context } from '../shapes/context.ts';
 import { flow, loose, nothing, type Piece, row, space, stack, text } from '../shapes/piece.ts';
 import { visitorPiece } from '../shapes/visitor.ts';
@@ -30,7 +30,7 @@ export function groupsPiece(context: Context, groups: readonly Group[], all: rea
   for (const shown of selections)
     for (const form of formsOf(context).filter((each) => shown === last || mayFit(context, shown, each, room)))
       for (let columns = 1; columns <= Math.min(shown.length, mostColumns); columns++) {
-        piece = inColumns({ ...context, form }, shown, columns, room.width);
+        piece = inColumns({ ...context, form }, shown, columns, room);
         const left = tiersIn(all) - tiersIn(shown);
         const more = left > 0 ? text(drawingWords[context.scene.language].more(left), 'text') : nothing;
         piece = stack([piece, loose('more tiers', more)], 2);
@@ -59,7 +59,7 @@ function tiersIn(groups: readonly Group[]): number {
   return groups.flatMap(({ tiers }) => tiers).length;
 }
 
-/** The least important groups go first. The last one loses what its pods use, then its visitors, and then its last tiers. */
+/** The least important groups go first. The last one loses the visitors that ask for nothing, then what its pods use, then its other visitors, and then its last tiers. */
 function everFewer(groups: readonly Group[]): (readonly Group[])[] {
   const [first] = groups;
   if (!first) return [];
@@ -67,26 +67,30 @@ function everFewer(groups: readonly Group[]): (readonly Group[])[] {
   const tiers = first.tiers.map((tier) =>
     hasPods(tier) ? { ...tier, sources: [], chains: [], wall: undefined } : tier,
   );
+  const asking = first.visitors.filter(({ request, visits }) => request !== '' || visits.length > 0);
   return [
     ...groups.map((_, dropped) => groups.slice(0, groups.length - dropped)),
+    ...(asking.length < first.visitors.length ? [[{ ...first, visitors: asking }]] : []),
     [{ ...first, tiers }],
     ...tiers.map((_, dropped) => [{ visitors: [], entrance: [], tiers: tiers.slice(0, tiers.length - dropped) }]),
   ];
 }
 
-function inColumns(context: OwnerContext, groups: readonly Group[], columns: number, most: number): Piece {
+function inColumns(context: OwnerContext, groups: readonly Group[], columns: number, room: Size): Piece {
   const gap = context.isTight ? 10 : 22;
-  const width = Math.floor((most - (columns - 1) * gap) / columns);
-  const pieces = groups.map((group) => groupPiece(context, group, width, groups.length === 1));
-  return flow(pieces, most, [gap, gap]);
+  const width = Math.floor((room.width - (columns - 1) * gap) / columns);
+  const pieces = groups.map((group) => groupPiece(context, group, { ...room, width }, groups.length === 1));
+  return flow(pieces, room.width, [gap, gap]);
 }
 
-/** Guests stand on the left of the frame, or else above it. */
-function groupPiece(context: OwnerContext, group: Group, width: number, isAlone: boolean): Piece {
+/** Guests stand on the left of the frame, or else above it. Beside them a frame is narrower, and so may be higher than below them. */
+function groupPiece(context: OwnerContext, group: Group, { height, width }: Size, isAlone: boolean): Piece {
   const { frame, hasGuests, visitors } = group;
   if (!frame) return applicationPiece(context, group, width, isAlone);
-  const framed = (own: Group, most: number) =>
-    boxPiece(context, frame, applicationPiece(context, own, most - 2 * marginOf(context), isAlone && !hasGuests));
+  const framed = (own: Group, most: number, options?: BoxOptions) => {
+    const content = applicationPiece(context, own, most - 2 * marginOf(context), isAlone && !hasGuests);
+    return boxPiece(context, frame, content, options);
+  };
   if (!hasGuests) return framed(group, width);
   const gap = context.isTight ? 18 : 36;
   const guests = stack(
@@ -95,5 +99,7 @@ function groupPiece(context: OwnerContext, group: Group, width: number, isAlone:
   );
   const rest = { ...group, visitors: [] };
   const beside = row([guests, framed(rest, width - guests.width - gap)], gap);
-  return beside.width <= width ? beside : stack([guests, framed(rest, width)], gap / 2);
+  if (beside.width <= width && beside.height <= height) return beside;
+  const above = stack([guests, framed(rest, width, { isTitleBelow: visitors.length > 0 })], gap / 2);
+  return beside.width <= width && beside.height <= above.height ? beside : above;
 }
