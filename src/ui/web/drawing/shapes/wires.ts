@@ -17,6 +17,7 @@ import {
   type Shape,
   topOf,
   type Wire,
+  widthOf,
 } from '../../frame/drawing.ts';
 import { frameKeyOf } from './card.ts';
 import type { Context } from './context.ts';
@@ -40,6 +41,8 @@ interface Route {
 export const signSize = 16;
 /** A wire that passes below pods keeps this distance. */
 const laneGap = 6;
+/** A wire that passes a node's name keeps this distance. */
+const nameGap = 4;
 
 /** The shape that stands for a thing: its frame if it is a box. */
 export function shapeAt(shapes: readonly Shape[], key: string): Shape | undefined {
@@ -151,15 +154,27 @@ function verticalRoute(from: Shape, to: Shape, shapes: readonly Shape[]): Route 
   };
   const [top, bottom] = [toward(upper, bottomOf(upper), lower), toward(lower, topOf(bodyOf(lower)), upper)];
   const [start, end] = isDown ? [top, bottom] : [bottom, top];
-  // A wire enters a node straight from above, so that it does not cross the names of the nodes.
   const node = isDown && shapes.find((shape) => shape.key.startsWith(frameKeyOf('node/')) && contains(shape, to));
-  if (node && node.y > start[1]) {
-    const door: Point = [end[0], node.y];
-    return { path: `${curve(start, door, true)}L${end.join(' ')}`, middle: door, tip: [door, end] };
-  }
+  if (node && node.y > start[1]) return routeIntoNode(start, node, bodyOf(to), shapes);
   // Halfway along a flat wire, the sign would stand on another node or pod.
   const isFlat = to.kind === 'pod' && Math.abs(end[0] - start[0]) > 2 * Math.abs(end[1] - start[1]);
   return { path: curve(start, end, true), middle: isFlat ? end : halfway(start, end), tip: [[end[0], start[1]], end] };
+}
+
+/** A wire enters a node from above, so that it crosses no other. It passes on the right of the node's name, and turns to its pod below that. */
+function routeIntoNode(start: Point, node: Shape, pod: Rectangle, shapes: readonly Shape[]): Route {
+  const heading = shapes.find(({ key }) => frameKeyOf(key) === node.key);
+  const name = heading?.labels[0];
+  const [middle, top] = topOf(pod);
+  const x = heading && name ? Math.max(middle, heading.x + widthOf(name.text, name.font) + nameGap) : middle;
+  const door: Point = [x, node.y];
+  // It meets the hexagon on its slope, which saves a part of the turn.
+  const shift = Math.min(x - middle, pod.width / 4);
+  const end: Point = [middle + shift, top + (shift * pod.height) / (2 * pod.width)];
+  const below = heading ? bottomEdge(heading) : node.y;
+  const turned: Point = [end[0], Math.min(end[1], below + 2 * laneGap)];
+  const turn = end[0] < x ? `L${curve([x, below - laneGap], turned, true).slice(1)}` : '';
+  return { path: `${curve(start, door, true)}${turn}L${end.join(' ')}`, middle: door, tip: [[end[0], node.y], end] };
 }
 
 function sidewaysRoute(from: Shape, to: Shape, shapes: readonly Shape[]): Route {
