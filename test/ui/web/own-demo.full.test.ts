@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { bin } from '../../support/built-program.ts';
-import { inBrowser, serveWeb, serveWith, sharedBrowser } from './browser.ts';
+import { inBrowser, phone, serveWeb, serveWith, sharedBrowser } from './browser.ts';
 
 const visit = sharedBrowser();
 
@@ -49,4 +49,31 @@ inBrowser('the second terminal marks a port-forward that has lost its pod', asyn
     await speaker.sees(result);
   }
   expect(await speaker.page.locator('.running [data-exit-code="1"]').innerText()).toBe(commands[1]);
+});
+
+inBrowser("on a phone, the news of a watch leave a command's answer in sight", async () => {
+  const file = join(mkdtempSync(join(tmpdir(), 'k8sd-demo-')), 'watch.md');
+  const commands = [
+    'kubectl create deployment web --image=nginx:1.27; kubectl rollout status deployment/web',
+    'kubectl get pods --watch',
+    'kubectl scale deployment web --replicas=4; sleep 9; kubectl get nodes',
+  ];
+  const steps = commands.flatMap((command, index) => [`## Step ${index}`, '```sh', command, '```']);
+  writeFileSync(file, ['# A watch', ...steps].join('\n'));
+  const learner = await visit(`${await serveWeb('--lessons', file)}#lesson=watch-md`, phone);
+  const { page } = learner;
+  await learner.isInLesson();
+  for (const command of commands) {
+    if (command !== commands[0]) await learner.taps('Next step');
+    await learner.taps(`Run: ${command.slice(0, 16)}`);
+  }
+  await learner.sees('┌ kubectl get pods --watch');
+  const topOf = async (selector: string) => (await page.locator(selector).last().boundingBox())!.y;
+  const answer = '.printed:has(.typed) .table';
+  await expect.poll(async () => (await topOf(answer)) - (await topOf('.output'))).toBeGreaterThanOrEqual(0);
+
+  const linesOfNews = page.locator('.news .table > :visible');
+  expect(await linesOfNews.count()).toBe(3);
+  await learner.taps('Enlarge');
+  await expect.poll(() => linesOfNews.count()).toBe(7);
 });

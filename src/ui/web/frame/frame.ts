@@ -274,6 +274,8 @@ export interface OutputBlock {
   readonly isTable: boolean;
   /** The text explains the note, in sentences. */
   readonly isDetail?: boolean;
+  /** The text names a command that runs in a demo's second terminal, and has its newest lines. */
+  readonly isNews?: boolean;
 }
 
 export interface Prompt {

@@ -23,6 +23,8 @@ import { filterField } from './parts.ts';
 const maxLines = 150;
 const maxCompletions = 60;
 const typedLine = /^[\w.-]+@[\w.-]+:\S*[$#] /;
+/** How `SecondTerminal.takeNews` draws the name of a command, and its lines. */
+const news = { name: '┌ ', line: '│' };
 
 const noteBlocks = new WeakMap<Note, OutputBlock>();
 const noOutput: OutputBlock[] = [];
@@ -47,18 +49,26 @@ export function blocksOf(lines: readonly (Note | string)[], query: string): Outp
   for (const line of lines.at(-1) === '' ? lines.slice(0, -1) : lines) {
     if (query !== '' && (typeof line !== 'string' || !holds(withoutColours(line), query))) continue;
     const open = groups.at(-1);
+    // The style sheet sets news apart with less than an empty row.
+    if (Array.isArray(open) && open.at(-1) === '' && typeof line === 'string' && line.startsWith(news.name)) open.pop();
     if (typeof line !== 'string') groups.push(line);
-    else if (Array.isArray(open) && open.length < maxLines && !typedLine.test(line)) open.push(line);
+    else if (Array.isArray(open) && continues(open, line)) open.push(line);
     else groups.push([line]);
   }
   return groups.map((group) => {
     if (!Array.isArray(group)) return noteBlock(group);
     const [first = '', ...rest] = group;
+    if (first.startsWith(news.name)) return { text: group.join('\n'), isTable: true, isNews: true };
     if (!typedLine.test(first)) return printed(group);
     const further = continuationAt(group, 0);
     const command = withoutColours([first, ...further].join('\n')).replace(laptopPrompt, '$ ');
     return { command, ...printed(rest.slice(further.length)) };
   });
+}
+
+function continues(group: readonly string[], line: string): boolean {
+  if (group[0]?.startsWith(news.name)) return line.startsWith(news.line);
+  return group.length < maxLines && !typedLine.test(line) && !line.startsWith(news.name);
 }
 
 function printed(lines: readonly string[]): OutputBlock {

@@ -48,9 +48,10 @@ export const Output = memo(function Output({
   );
 });
 
-const Printed = memo(function Printed({ command, isDetail, isTable, note, text }: OutputBlock) {
+const Printed = memo(function Printed({ command, isDetail, isNews, isTable, note, text }: OutputBlock) {
+  const parts = isNews ? text.split('\n') : isTable ? withEventRows(text) : undefined;
   return (
-    <div className="printed">
+    <div className={isNews ? 'printed news' : 'printed'}>
       {note && <VerdictView {...note} />}
       {command && <pre className="typed">{withWholeFlags(command)}</pre>}
       {isDetail &&
@@ -61,7 +62,7 @@ const Printed = memo(function Printed({ command, isDetail, isTable, note, text }
         ))}
       {text !== '' && !isDetail && (
         <pre className={isTable ? 'table' : undefined} tabIndex={isTable ? 0 : undefined}>
-          {isTable ? withEventRows(text).map((part, index) => <TablePart key={index} part={part} />) : coloured(text)}
+          {parts?.map((part, index) => <TablePart key={index} part={part} />) ?? coloured(text)}
         </pre>
       )}
     </div>
