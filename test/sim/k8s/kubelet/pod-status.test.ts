@@ -3,7 +3,7 @@ import type { ContainerStatus } from '../../../../src/sim/k8s/api/types.ts';
 import { podPhase } from '../../../../src/sim/k8s/kubelet/pods/pod-phase.ts';
 import { failure } from './fake-api.ts';
 import { POD_IP } from './fake-runtime.ts';
-import { containerOf, gaps, LoneKubelet, NODE_IP, podOf } from './lone-kubelet.ts';
+import { containerOf, gaps, LoneKubelet, NODE_IP, objectOf, podOf } from './lone-kubelet.ts';
 
 const exits = (code: number) => ({ command: ['exit', String(code)] });
 const sidecar = (fields: object = {}) => containerOf('side', { restartPolicy: 'Always', ...fields });
@@ -237,4 +237,16 @@ describe('the status manager', () => {
     expect(node.run(10).condition('Ready')?.status).toBe('True');
     expect(node.status().reason).toBeUndefined();
   });
+});
+
+it('a pod that has succeeded while a new kubelet cannot mount its volume stays so when the kubelet ends it', () => {
+  const node = new LoneKubelet()
+    .put(objectOf('ConfigMap', 'menu'))
+    .start(
+      { volumeMounts: [{ name: 'menu', mountPath: '/menu' }] },
+      { restartPolicy: 'Never', activeDeadlineSeconds: 60, volumes: [{ name: 'menu', configMap: { name: 'menu' } }] },
+    );
+  node.remove('configmaps/menu').restart().exit('web', 0);
+  expect([node.status().phase, node.events('DeadlineExceeded')]).toEqual(['Succeeded', []]);
+  expect([node.run(90).status().phase, node.events('DeadlineExceeded').length]).toEqual(['Succeeded', 1]);
 });

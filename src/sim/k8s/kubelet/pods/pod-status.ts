@@ -38,7 +38,9 @@ export function restartsAfter(pod: Pod, container: Container | undefined, kind: 
 
 export function podStatus(worker: PodWorker, view: StatusView): PodStatus {
   const status = observedStatus(worker, view);
-  const isCutShort = status.phase === 'Pending' || (worker.verdict?.phase === 'Failed' && !worker.rejected);
+  // A pod may have succeeded before the verdict, while it still waited for its volumes after a restart of the kubelet.
+  const isEnded = worker.verdict?.phase === 'Failed' && !worker.rejected && status.phase !== 'Succeeded';
+  const isCutShort = status.phase === 'Pending' || isEnded;
   return worker.state === 'Terminated' && isCutShort && !worker.isStatic ? abandoned(status) : status;
 }
 
@@ -76,7 +78,8 @@ function observedStatus(worker: PodWorker, view: StatusView): PodStatus {
   // While a container is replaced, the pod stays Running.
   if (worker.containers.some(({ kind, replaced }) => replaced && kind === 'main') && !isTerminal) phase = 'Running';
   if (worker.verdict !== undefined) phase = worker.verdict.phase;
-  const before = pod.status?.phase ?? old?.phase;
+  // The pod in the informer's cache may be older than the last report.
+  const before = old?.phase === 'Succeeded' ? old.phase : (pod.status?.phase ?? old?.phase);
   if (before === 'Failed' || before === 'Succeeded') phase = before;
   // The scheduler counts a pod as gone once its phase is Failed or Succeeded, so a deleted pod keeps its phase until the kubelet has freed its resources.
   else if (before !== undefined && worker.state === 'Terminating' && !isTerminal) phase = before;
