@@ -14,6 +14,11 @@ export function commandsIn(markdown: string): string[] {
   });
 }
 
+/** Whether `commandsIn` would look for commands below this line. */
+export function opensCommands(line: string): boolean {
+  return hasCommands(/^ {0,3}(?:`{3,}|~{3,})(.*)/.exec(line)?.[1]);
+}
+
 export function hasCommands(language: string | undefined): boolean {
   return ['sh', CONTINUED].includes(language?.trim() ?? '');
 }

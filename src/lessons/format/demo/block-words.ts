@@ -7,6 +7,7 @@ const english = {
   unknownCommand: (name: string) =>
     `this line is not played, because ${name} is no known command; to play it, put $ before it`,
   noValidCommand: 'this line is not played, because the shell cannot parse it; correct it, or put $ before it',
+  commentedOut: 'a command is commented out here, and is left out; to show the comment, write it as a sentence',
   afterEndless: 'this line and the rest of its block are not played; give the command above them an end',
   typographic: (signs: string) =>
     `this line has the typographic ${signs}, which neither the shell nor YAML takes for a quote or a hyphen; write ' " or -`,
@@ -27,6 +28,7 @@ const spanish: typeof english = {
   unknownCommand: (name) =>
     `esta línea no se ejecuta, porque ${name} no es un comando conocido; para ejecutarla, ponle $ delante`,
   noValidCommand: 'esta línea no se ejecuta, porque el shell no puede analizarla; corrígela, o ponle $ delante',
+  commentedOut: 'aquí hay un comando comentado, que se omite; para mostrar el comentario, escríbelo como una frase',
   afterEndless: 'esta línea y el resto de su bloque no se ejecutan; termina el comando que tienen encima',
   typographic: (signs) =>
     `esta línea tiene el signo tipográfico ${signs}, que ni el shell ni YAML toman por comilla o guion; escribe ' " o -`,

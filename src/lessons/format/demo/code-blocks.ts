@@ -1,11 +1,18 @@
-/** Finds the fenced blocks of a Markdown file, and tells from their labels what they hold. */
+/** Finds the fenced blocks of a Markdown file as CommonMark does, and tells from their labels what they hold. */
+import { CODE_INDENT, Containers, indentOf, unindented } from './containers.ts';
 import { looksLikeCommands } from './shell-text.ts';
 
 export interface CodeBlock {
-  /** The indexes of the lines with its fences. Without a closing fence, `end` is the number of the file's lines. */
+  /** The indexes of its first and its last line, with the fences. */
   readonly start: number;
   readonly end: number;
   readonly fence: string;
+  /** What follows the opening fence. */
+  readonly info: string;
+  /** What follows the closing fence; undefined if its list, its quote or the file ends first. */
+  readonly closing: string | undefined;
+  /** It is indented so far that its fences are text. Then they are among its lines. */
+  readonly isQuoted: boolean;
   /** In lower case; '' if it names none. */
   readonly language: string;
   /** Without the indentation of its list or quote. */
@@ -24,47 +31,61 @@ const SCRIPTS = ['sh', 'bash', 'shell', 'zsh'];
 const SESSIONS = ['console', 'shell-session', 'shellsession', 'sh-session', 'terminal'];
 const OUTPUTS = ['', 'text', 'txt', 'plain', 'plaintext', 'output', 'none', ...SCRIPTS, ...SESSIONS];
 
-/** Its groups are the indentation with the signs of quotes and lists, the fence, and the language. */
-const OPENING = /^([\s>]*(?:(?:[-*+]|\d+[.)]) +)?)(`{3,}(?!.*`)|~{3,})\s*\{?\.?([\w-]*)/;
-const CLOSING = /^[\s>]*(`{3,}|~{3,})\s*(?:\{\{[^{}]*\}\})?\s*(?:<!--.*)?$/;
+const OPENING = /^\s*(`{3,}(?!.*`)|~{3,})(.*)/;
+/** Killercoda's mark or a comment may follow the fence. */
+const CLOSING = /^\s*(`{3,}|~{3,})(\s*(?:\{\{[^{}]*\}\})?\s*(?:<!--.*)?)$/;
 const EXEC = /\{\{exec(?:ute)?\b[^{}]*\}\}/;
 
-/** @returns undefined if no block begins at the line with this index */
-export function blockAt(file: readonly string[], start: number): CodeBlock | undefined {
-  const [opening, before = '', fence = '', label = ''] = OPENING.exec(file[start] ?? '') ?? [];
-  if (opening === undefined) return undefined;
-  let end = start + 1;
-  while (end < file.length && !CLOSING.exec(file[end] ?? '')?.[1]?.startsWith(fence)) end++;
-  const indent = before.includes('>') ? /^[\s>]*/ : /^\s*/;
-  const unindented = (text: string) => text.slice(0, before.length).replace(indent, '') + text.slice(before.length);
-  const lines = file.slice(start + 1, end).map(unindented);
-  const language = label.toLowerCase();
+/**
+ * @param containers  have read the lines above, except those of blocks
+ * @returns           undefined if no block begins at the line with this index
+ */
+export function nextBlock(file: readonly string[], start: number, containers: Containers): CodeBlock | undefined {
+  const first = containers.enter(file[start] ?? '');
+  const [, fence, info = ''] = OPENING.exec(first.text) ?? [];
+  if (fence === undefined) return undefined;
+  const indent = indentOf(first);
+  const isQuoted = indent >= CODE_INDENT;
+  const lines = isQuoted ? [fence + info] : [];
+  let [end, closing]: [number, string | undefined] = [start, undefined];
+  while (closing === undefined && end + 1 < file.length) {
+    const rest = containers.inside(file[end + 1] ?? '');
+    if (!rest || (isQuoted && rest.text !== '' && indentOf(rest) < CODE_INDENT)) break;
+    end++;
+    const [, closer = '', behind] = CLOSING.exec(rest.text) ?? [];
+    if (closer.startsWith(fence) && (isQuoted || indentOf(rest) < CODE_INDENT)) closing = behind;
+    if (closing === undefined || isQuoted) lines.push(unindented(rest, indent).text);
+  }
+  const language = isQuoted ? 'markdown' : (/^\s*\{?\.?([\w-]*)/.exec(info)?.[1] ?? '').toLowerCase();
   const isSession = SESSIONS.includes(language);
-  const isExecuted = EXEC.test(file[end] ?? '');
+  const isExecuted = !isQuoted && EXEC.test(closing ?? '');
   const isShell =
     isExecuted || isSession || SCRIPTS.includes(language) || (language === '' && looksLikeCommands(lines));
-  return {
-    start,
-    end,
-    fence,
-    language,
-    lines,
-    isShell,
-    isSession,
-    isExecuted,
-    mayBeOutput: OUTPUTS.includes(language),
-  };
+  const mayBeOutput = OUTPUTS.includes(language);
+  return { start, end, fence, info, closing, isQuoted, language, lines, isShell, isSession, isExecuted, mayBeOutput };
+}
+
+/** For the lines of `withFlatBlocks`, in which no block is indented. */
+export function blockAt(file: readonly string[], start: number): CodeBlock | undefined {
+  return /^[`~]/.test(file[start] ?? '') ? nextBlock(file, start, new Containers()) : undefined;
 }
 
 export function blocksIn(file: readonly string[]): CodeBlock[] {
   const blocks: CodeBlock[] = [];
+  const containers = new Containers();
   for (let at = 0; at < file.length; at++) {
-    const block = blockAt(file, at);
+    const block = nextBlock(file, at, containers);
     if (!block) continue;
     blocks.push(block);
     at = block.end;
   }
   return blocks;
+}
+
+/** @returns the fence, or a longer one if one of these lines would close it */
+export function fenceAround(lines: readonly string[], fence = '```'): string {
+  const closers = lines.flatMap((line) => CLOSING.exec(line)?.[1] ?? []);
+  return closers.reduce((longest, closer) => (closer.startsWith(longest) ? closer + fence[0] : longest), fence);
 }
 
 /** The fences belong to their block. */

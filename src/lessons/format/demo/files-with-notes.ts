@@ -1,13 +1,15 @@
-/** Makes the files of a demo's folder private that hold notes: the demo, its copies and links, and the other talks beside it. */
+/** Makes the files of a demo's folder private that hold notes or hidden slides: the demo, its copies and links, and the other talks beside it. */
 import { decodeText } from '../../../platform/decode-text.ts';
 import type { ReadOnlyFolder, SharedFile } from '../../../platform/shared-folder.ts';
 import { bytesOf } from '../../../sim/lib/bytes.ts';
 import { blocksIn } from './code-blocks.ts';
+import { withoutCommentedCommands } from './commented-commands.ts';
 import { isMarkdownName } from './file-names.ts';
 import { linesOfDemo } from './markdown-lines.ts';
 import { linesWithoutComments } from './notes/comments.ts';
-import { withoutSlideNotes } from './notes/slide-notes.ts';
 import { readScript } from './read-script.lazy.ts';
+import { publicLinesOf } from './slides/read-deck.ts';
+import { reportTo } from './slides/report.ts';
 
 /** What an editor or a person adds to the name of a copy: `talk.md~`, `talk.md.bak`, `#talk.md#`. */
 const COPY_ENDING = /(?:[~#]|\.(?:bak|old|orig|save|txt|\d+))+$/i;
@@ -54,7 +56,19 @@ function hasNotes(path: string, file: SharedFile, ownText: string | undefined): 
   if (!isDemo) return false;
   const matter = FRONT_MATTER.exec(text);
   if (matter?.index === 0 && /^[\w-]+:/m.test(matter[1] ?? '') && /(^|\s)#\s/.test(matter[1] ?? '')) return true;
-  return withoutSlideNotes([...linesWithoutComments(lines, 0, ignore)], ignore).some(({ marks }) =>
-    marks.some(({ kind }) => kind === 'note' || kind === 'offstage'),
+  return hasPrivateParts(lines, matter?.index === 0 ? matter[0].split('\n').length : 0);
+}
+
+function hasPrivateParts(file: readonly string[], from: number): boolean {
+  const ignore = () => {};
+  const hidden: number[] = [];
+  const lines = publicLinesOf(file, from, ignore, { ...reportTo(ignore), hidden: (line) => void hidden.push(line) });
+  const scripts = blocksIn(file).flatMap((block) => (block.isShell || !block.language ? block.lines.join('\n') : []));
+  return (
+    hidden.length > 0 ||
+    scripts.some((script) => withoutCommentedCommands(script) !== script) ||
+    [...lines, ...linesWithoutComments(file, 0, ignore)].some(({ marks }) =>
+      marks.some(({ kind }) => kind === 'note' || kind === 'offstage'),
+    )
   );
 }

@@ -3,7 +3,6 @@
 import { decodeText } from '../../../platform/decode-text.ts';
 import type { Files } from '../../../platform/files.ts';
 import { fileNameOf, folderOf } from '../../../platform/path.ts';
-import { MAX_FOLDER_BYTES } from '../../../platform/shared-folder.ts';
 import { hashText } from '../../../sim/kernel/hash.ts';
 import { base64ToBytes } from '../../../sim/lib/base64.ts';
 import { isBinary } from '../../../sim/lib/bytes.ts';
@@ -28,6 +27,7 @@ import { withQuietCommandsMoved } from './quiet-commands.ts';
 import { readMarkdown } from './read-markdown.ts';
 import { readScript } from './read-script.lazy.ts';
 import type { ScriptFile } from './read-script.ts';
+import { splitShellComments } from './shell-comments.ts';
 import { idOf, stepsOf } from './steps.ts';
 import { warnOfTypography } from './typography.ts';
 import { inBoth } from './words.ts';
@@ -35,6 +35,8 @@ import { inBoth } from './words.ts';
 /** Without its embedded images. */
 const MAX_TEXT_LENGTH = 256 * 1024;
 const TOO_LARGE = inBoth((words) => words.tooLarge(MAX_TEXT_LENGTH / 1024));
+/** With them. It is well above the limit for images, so that one which is too large is named with its line. */
+const MAX_DEMO_BYTES = 128 * 2 ** 20;
 /** Reading takes more than linear time in both. */
 const MAX_LINES = 5_000;
 const MAX_LINE_LENGTH = 20_000;
@@ -61,7 +63,8 @@ export function otherIdOf({ id, folder }: WrittenLesson, files: Files, isTaken: 
 
 export function loadDemo(files: Files, file: string, complaints: SchemaError[]): WrittenLesson | undefined {
   const fail = (message: LocalizedText) => void complaints.push(complaintOf(file, 0, message, files));
-  if ((files.stat(file)?.bytes ?? 0) > MAX_FOLDER_BYTES) return fail(TOO_LARGE);
+  if ((files.stat(file)?.bytes ?? 0) > MAX_DEMO_BYTES)
+    return fail(inBoth((words) => words.tooLargeWithImages(MAX_DEMO_BYTES / 2 ** 20)));
   const text = files.read(file);
   if (text === undefined) return fail(inBoth((words) => words.unreadable));
   if (isBinary(text) || !(isScript(file, text) || isMarkdownName(file))) return fail(inBoth((words) => words.noDemo));
@@ -107,7 +110,9 @@ export function readDemo(
   const read = isScriptFile
     ? readScript(lines, warn, scriptFileOf(file, files))
     : withInterrupts(readMarkdown(lines, matter.lineCount, warn), lines);
-  const played = withQuietCommandsMoved(withoutOwnMachine(read, ownFolderOf(file, files), warn));
+  const played = withQuietCommandsMoved(withoutOwnMachine(read, ownFolderOf(file, files), warn)).map(
+    withoutUnseenComments,
+  );
   const { images, pieces } = numberImages(played, embedded);
   if (pieces.every(({ kind }) => !SHOWN.includes(kind)))
     return fail(warnings[0]?.line ?? 0, warnings[0]?.message ?? inBoth((words) => words.empty));
@@ -152,6 +157,12 @@ export function readDemo(
     needs: { commands: [], terms: [] },
   } satisfies Omit<WrittenLesson, 'minutes'>;
   return { ...lesson, minutes: minutesOf(lesson) };
+}
+
+/** The audience needs the commands that run unseen, but not their comments. */
+function withoutUnseenComments(piece: Piece): Piece {
+  const isUnseen = piece.kind === 'command' && (piece.isOffstage || piece.isQuiet);
+  return isUnseen ? { ...piece, text: splitShellComments(piece.text).text } : piece;
 }
 
 function complaintOf(file: string, line: number, message: LocalizedText, files: Files | undefined): SchemaError {

@@ -4,9 +4,10 @@
  * cannot show them.
  */
 
-import { commandsIn } from '../../texts/commands-in.ts';
+import { opensCommands } from '../../texts/commands-in.ts';
 import { blockAt, type CodeBlock } from './code-blocks.ts';
 import { type OwnNames, ownNamesIn } from './command-or-output.ts';
+import { withoutCommentedCommands } from './commented-commands.ts';
 import { fileCommandIn, withPastedFiles } from './file-blocks/file-commands.ts';
 import { type FoundFile, findFiles } from './file-blocks/find-files.ts';
 import { BOX, CODE_SPAN, HEADING, INLINE_EXEC, RULE } from './markdown-lines.ts';
@@ -132,14 +133,9 @@ class MarkdownReader {
   #block(): boolean {
     const block = blockAt(this.#lines, this.#at);
     if (!block) return false;
-    const { end, fence, isExecuted, isSession, isShell, lines, mayBeOutput, start } = block;
+    const { end, isExecuted, isSession, isShell, lines, mayBeOutput, start } = block;
     const line = this.#number;
     const firstLine = this.#source[start + 1]?.number ?? line + 1;
-    if (end === this.#lines.length)
-      this.#warn(
-        line,
-        inBoth((words) => words.blockWithoutEnd(fence)),
-      );
     this.#at = end + 1;
     const found = this.#offstage ? undefined : this.#files.get(start);
     if (found) {
@@ -194,9 +190,11 @@ class MarkdownReader {
     if (!isOutput || last?.kind !== 'command') this.#show(block);
   }
 
-  #show({ fence, isShell, language, lines }: CodeBlock): void {
+  #show({ fence, isShell, language, lines: written }: CodeBlock): void {
+    const lines = isShell || language === '' ? withoutCommentedCommands(written.join('\n')).split('\n') : written;
+    if (lines.every((line) => line === '')) return;
     // The player would find the commands of a block that this one only quotes.
-    const quoted = commandsIn(lines.join('\n')).length > 0 ? lines.map((line) => `    ${line}`) : lines;
+    const quoted = lines.some(opensCommands) ? lines.map((line) => line && `    ${line}`) : lines;
     this.#add({ kind: 'text', markdown: [fence + (isShell ? '' : language), ...quoted, fence].join('\n') });
   }
 

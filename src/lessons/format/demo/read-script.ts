@@ -7,12 +7,12 @@ import { KnownState } from '../../../shell/laptop/dry-run/known-state.ts';
 import { readIn } from '../../../shell/laptop/dry-run/names.ts';
 import { withNotesApart } from './notes/comments.ts';
 import { warnOfDirectivesInCode } from './notes/directives.ts';
-import { splitShellComments } from './notes/shell-comments.ts';
 import type { Command, Piece, Prose, Warn } from './pieces.ts';
 import { Follower } from './script/follow.ts';
 import { KEPT_OUTPUT, KITS, kitOf } from './script/kits.ts';
 import { Stage } from './script/stage.ts';
 import { inBoth } from './script/words.ts';
+import { splitShellComments } from './shell-comments.ts';
 import { piecesOfScript } from './shell-text.ts';
 
 export interface ScriptFile {

@@ -2,6 +2,7 @@
 import { isTooDeep, isUnfinished, parses } from '../../../sim/sh/parse/parse.ts';
 import { aboutBlock } from './block-words.ts';
 import { NO_NAMES, type OwnNames, type Verdict, verdictOn } from './command-or-output.ts';
+import { commentedOutIn, withoutCommentedCommands } from './commented-commands.ts';
 import type { Command, Piece, Prose, Warn } from './pieces.ts';
 import { inBoth } from './words.ts';
 
@@ -13,6 +14,8 @@ const UNSURE_PROMPT = /^\s*(?:\$(?=\w\w)|(?:PS [^>]*|\$)?> *)/;
 /** Programs that tutorials use often. One of them marks a block as commands where its label does not say so. */
 const USUAL_PROGRAM =
   /^(?:sudo +)?(?:kubectl|k|helm|kustomize|kubeadm|crictl|etcdctl|minikube|kind|docker|git|curl|wget|ssh|cat|echo|export|source|cd|ls|tree|more|head|tail|grep|sed|diff|jq|cp|mv|rm|touch|chmod|mkdir|sleep|watch|systemctl|journalctl|openssl|fault|why)(?: +[^\s:=]|$)/;
+/** Without such a command, `#` among the prompts `$` begins a comment. */
+const LOGS_IN = /^\$ .*\b(?:su|sudo +-[is]|ssh|exec|debug|chroot|nsenter|bash|sh)(?: |$)/;
 /** The parser reads a command again with each of its lines, so their number has a limit. */
 const MAX_COMMAND_LINES = 1_000;
 
@@ -55,7 +58,9 @@ export function piecesOfScript(text: ShellText, warn: Warn): (Command | Prose)[]
 
 /** Reads a block of a Markdown file. It leaves out pasted output, and names the lines of it that could be commands. */
 export function piecesOfBlock({ firstLine, lines }: ShellText, setting: BlockSetting, warn: Warn): (Command | Prose)[] {
-  const text = { firstLine, lines: lines.map((line) => withUsualPrompt(line, setting.isSession)) };
+  const mayBeRoot =
+    setting.isSession && (!lines.some((line) => /^\$ /.test(line)) || lines.some((line) => LOGS_IN.test(line)));
+  const text = { firstLine, lines: lines.map((line) => withUsualPrompt(line, mayBeRoot)) };
   const hasPrompts = text.lines.some((line) => PROMPT.test(line));
   const runsAll = setting.isExecuted && !hasPrompts;
   /** In a block whose first command has a prompt, all commands have one. */
@@ -149,8 +154,8 @@ function firstCode(lines: readonly string[]): string {
   return lines.find((line) => !/^\s*(#|$)/.test(line))?.trim() ?? '';
 }
 
-function withUsualPrompt(line: string, isSession: boolean): string {
-  const rest = line.replace(isSession && /^# /.test(line) ? '# ' : UNSURE_PROMPT, '');
+function withUsualPrompt(line: string, mayBeRoot: boolean): string {
+  const rest = line.replace(mayBeRoot && /^# /.test(line) ? '# ' : UNSURE_PROMPT, '');
   return rest !== line && USUAL_PROGRAM.test(rest) ? `$ ${rest}` : line;
 }
 
@@ -177,8 +182,20 @@ function piecesOf({ lines, firstLine }: ShellText, read: ReadCommand, warn: Warn
     comments = [];
   };
   let above: Above = { command: undefined, indent: Number.POSITIVE_INFINITY, hasOutput: false, isBelowOutput: false };
+  const commentedOut = commentedOutIn(lines);
+  const tellCommentedOut = (at: number) =>
+    warn(
+      firstLine + at,
+      aboutBlock((words) => words.commentedOut),
+      'note',
+    );
   for (let at = 0; at < lines.length; at++) {
     const written = lines[at]?.trim() ?? '';
+    if (commentedOut.has(at) && !above.isBelowOutput) {
+      if (!commentedOut.has(at - 1)) tellCommentedOut(at);
+      above = { ...above, command: undefined };
+      continue;
+    }
     // Output can have comments too, as a printed manifest does.
     const found =
       written.startsWith('#') && above.isBelowOutput ? 'output' : /^(#|$)/.test(written) ? [written] : read(at, above);
@@ -198,9 +215,10 @@ function piecesOf({ lines, firstLine }: ShellText, read: ReadCommand, warn: Warn
       continue;
     }
     endComments();
-    const command: Command = { kind: 'command', text, line: firstLine + at };
+    const command: Command = { kind: 'command', text: withoutCommentedCommands(text), line: firstLine + at };
+    if (command.text !== text) tellCommentedOut(at);
     above = { command, indent: indentOf(lines[at] ?? ''), hasOutput: false, isBelowOutput: false };
-    pieces.push(command);
+    if (command.text.trim() !== '') pieces.push(command);
     at += found.length - 1;
   }
   endComments();

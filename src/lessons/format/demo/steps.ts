@@ -3,7 +3,7 @@
  * follows those begins another step under the same heading.
  */
 
-import { commandBlock } from '../../texts/commands-in.ts';
+import { commandBlock, opensCommands } from '../../texts/commands-in.ts';
 import { plainStep, type Step, type WrittenText } from '../lesson/lesson.ts';
 import type { Command, FilePiece, Piece, Vote, Warn } from './pieces.ts';
 import { inBoth } from './words.ts';
@@ -122,15 +122,19 @@ function fits(piece: Piece, draft: Draft): boolean {
 }
 
 function add(piece: Piece, draft: Draft): void {
-  if (piece.kind === 'text') draft.texts.push(piece.markdown);
-  // A presenter would type the commands of an `sh` block in a note.
-  else if (piece.kind === 'note') draft.notes.push(piece.text.replace(/^( *(?:`{3,}|~{3,})) *sh\b.*/gm, '$1'));
+  if (piece.kind === 'text') draft.texts.push(withoutCommandBlocks(piece.markdown));
+  else if (piece.kind === 'note') draft.notes.push(withoutCommandBlocks(piece.text));
   else if (piece.kind === 'command') draft.commands.push(piece);
   else if (piece.kind === 'file') draft.files.push(piece);
   else if (piece.kind === 'vote') draft.vote = piece;
   else if (piece.kind === 'picture') draft.picture = piece.entries;
   else if (piece.kind === 'answer') draft.answerLine = piece.line;
   else if (piece.kind === 'slowly') draft.slowly = true;
+}
+
+/** A presenter would type the commands of an `sh` block in a text or a note. */
+function withoutCommandBlocks(markdown: string): string {
+  return markdown.replace(/^.*$/gm, (line) => (opensCommands(line) ? line.replace(/sh.*/, 'text') : line));
 }
 
 /** A rule or a comment just above a heading has begun a step with nothing to show. Its notes and its picture go to the next one, and an answer stays in its own. */

@@ -4,6 +4,8 @@ import { localizer } from '../../texts/localized-text.ts';
 const english = {
   note: 'note',
   tooLarge: (kilobytes: number) => `is larger than ${kilobytes} kB; split it into several demos`,
+  tooLargeWithImages: (mebibytes: number) =>
+    `is larger than ${mebibytes} MiB; if it has embedded images, make each smaller than 1 MiB`,
   tooManyLines: (most: number) => `has more than ${most} lines; split it into several demos`,
   lineTooLong: (most: number) => `this line has more than ${most} characters; put its data into a file`,
   unreadable: 'cannot be read; check that it exists, and that you may read it',
@@ -11,7 +13,9 @@ const english = {
   empty: 'is empty; write a heading and a shell block',
 
   notPlayed: 'this block looks like commands, but is not played; to play it, put it between ```sh and ```',
-  blockWithoutEnd: (fence: string) => `this block has no end; close it with ${fence}`,
+  blockWithoutEnd: (fence: string) =>
+    `this block has no end; close it with ${fence}, and indent all its lines like the first`,
+  quotedBlock: 'this block is indented as quoted code, so it is shown and not played; to play it, indent it less',
   blockBeforeNext: (fence: string) => `this block has no end before the next one; close it with ${fence}`,
   commandWithoutEnd: 'this command has no end, so it is not played; close its quote, bracket or here-document',
   commandTooDeep: 'this command has too much nesting, so it is not played; move its inner parts into functions',
@@ -32,12 +36,16 @@ const english = {
     `this comment has no end, so it hides the rest of its step; close it with ${closer}`,
   commentBeforeNext: 'this comment has no end before the next one, so it hides all between them; close it with -->',
   beginsNote: 'this line begins a speaker note, as in reveal.js; to show it write **Note:**, or else use <!-- -->',
+  longNote: (last: number) =>
+    `this line begins a speaker note, which hides all up to line ${last}; to show it write **Note:**, or else write Note: on a line of its own`,
   blockInNote: 'this block is in a speaker note, so it is not played; to play it, move it above the note',
 };
 
 const spanish: typeof english = {
   note: 'nota',
   tooLarge: (kilobytes) => `ocupa más de ${kilobytes} kB; divídelo en varias demos`,
+  tooLargeWithImages: (mebibytes) =>
+    `ocupa más de ${mebibytes} MiB; si tiene imágenes incrustadas, reduce cada una a menos de 1 MiB`,
   tooManyLines: (most) => `tiene más de ${most} líneas; divídelo en varias demos`,
   lineTooLong: (most) => `esta línea tiene más de ${most} caracteres; pon sus datos en un archivo`,
   unreadable: 'no se puede leer; comprueba que existe y que tienes permiso para leerlo',
@@ -45,7 +53,10 @@ const spanish: typeof english = {
   empty: 'está vacío; escribe un encabezado y un bloque de shell',
 
   notPlayed: 'este bloque parece tener comandos, pero no se ejecuta; para ejecutarlo, ponlo entre ```sh y ```',
-  blockWithoutEnd: (fence) => `este bloque no termina; ciérralo con ${fence}`,
+  blockWithoutEnd: (fence) =>
+    `este bloque no termina; ciérralo con ${fence}, y sangra todas sus líneas como la primera`,
+  quotedBlock:
+    'este bloque tiene la sangría del código citado, así que se muestra y no se ejecuta; para ejecutarlo, reduce su sangría',
   blockBeforeNext: (fence) => `este bloque no termina antes del siguiente; ciérralo con ${fence}`,
   commandWithoutEnd: 'este comando no termina, así que no se ejecuta; cierra sus comillas, paréntesis o here-document',
   commandTooDeep: 'este comando tiene demasiados niveles, así que no se ejecuta; pasa sus partes internas a funciones',
@@ -67,6 +78,8 @@ const spanish: typeof english = {
     'este comentario no termina antes del siguiente, así que oculta todo lo que hay entre ambos; ciérralo con -->',
   beginsNote:
     'esta línea empieza una nota del orador, como en reveal.js; para mostrarla escribe **Note:**, o si no usa <!-- -->',
+  longNote: (last) =>
+    `esta línea empieza una nota del orador, que oculta todo hasta la línea ${last}; para mostrarla escribe **Note:**, o si no escribe Note: solo en su línea`,
   blockInNote:
     'este bloque está en una nota del orador, así que no se ejecuta; para ejecutarlo, ponlo antes de la nota',
 };

@@ -6,7 +6,7 @@ import { afterAll, expect, test } from 'vitest';
 import { handoutPage } from '../../../../src/host/cli/commands/handout.ts';
 import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
 import { loadImages } from '../../../../src/lessons/format/demo/images/load-images.ts';
-import { readDemo } from '../../../../src/lessons/format/demo/load-demo.ts';
+import { loadDemo, readDemo } from '../../../../src/lessons/format/demo/load-demo.ts';
 import { slideOf } from '../../../../src/ui/tutor/modes/talk/script/slide.ts';
 import { richOf } from '../../../../src/ui/web/frame/rich.ts';
 import { withSlideImages } from '../../../../src/ui/web/screens/images.ts';
@@ -99,5 +99,13 @@ test('a slide and a handout show the image, and only describe one that was not r
   expect(handout.match(/<img src="[^"]*"|img-src data:|image:\d|none\.png/g)).toEqual([
     'img-src data:',
     `<img src="${SMALL}"`,
+  ]);
+});
+
+test('an embedded image that is larger than all images may be is named with its line', () => {
+  const file = join(top, 'talk/huge.md');
+  writeFileSync(file, `## A\n\n![a](data:image/png;base64,${'A'.repeat(17 * 2 ** 20)})`);
+  expect(loadImages(loadDemo(nodeFiles, file, [])!.demo!, nodeFiles).problems).toMatchObject([
+    { line: 3, message: { en: expect.stringContaining('the limit is 1 MiB for one image') } },
   ]);
 });

@@ -153,7 +153,20 @@ describe('the notes of slides', () => {
     const slide = (name: string) => `## ${name}\n${sh(name)}\n${mark}SECRET\n\n### SECRET\n- SECRET\n´´´\nSECRET\n´´´`;
     const demo = read(`${slide('ls')}\n---\n${slide('id')}`);
     expect(demo.public).not.toContain('SECRET');
-    expect([demo.shown, secretsIn(demo.notes), demo.warnings]).toEqual([['ls', 'id'], 8, []]);
+    expect([demo.shown, secretsIn(demo.notes)]).toEqual([['ls', 'id'], 8]);
+    expect(demo.warnings).toHaveLength(mark.endsWith('\n') ? 0 : 2);
+  });
+
+  test.each<[string, string[]]>([
+    [
+      'Note: it takes a moment.\n\nFor the room.\n\n![a](a.png)',
+      ['2: this line begins a speaker note, which hides all up to line 6'],
+    ],
+    ['Note: it takes a moment.\n![a](a.png)', ['2: this line begins a speaker note, which hides all up to line 3']],
+    ['Note: it takes\na moment.', []],
+    ['^ one\n\n^ two', []],
+  ])('%j is named if it hides more than its paragraph', (text, named) => {
+    expect(read(`## A\n${text}\n\n---\n## B`).warnings?.map((each) => each.split(';')[0])).toEqual(named);
   });
 
   test('the commands in one are not played', () => {

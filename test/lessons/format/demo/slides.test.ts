@@ -66,6 +66,11 @@ test.each<[string, string, string[]?]>([
   ['| a<br>b | <div>c</div> |¶|---|---|', '| a b | c |¶|---|---|'],
   ['<pre>¶a <b>b</b>¶  &lt;div&gt;¶</pre>', '´´´text¶a b¶  <div>¶´´´'],
   ['<aside class="tip">Careful</aside>', 'Careful'],
+  [
+    '&copy; &rarr; &#x2014; &NotEqualTilde;&nbsp;&#27;&ast;a&ast; &lt;b&gt; &nope; ´&copy;´',
+    '© → — ≂̸ &#42;a&#42; &lt;b&gt; &nope; ´&copy;´',
+  ],
+  ['<code>&rarr;&#3;</code>', '´→´'],
   // Marp, presenterm and reveal.js
   ['<!-- _class: lead -->¶<!--¶paginate: true¶style: |¶  h1 {}¶-->¶a', 'a'],
   ['<!-- column_layout: [1, 1] -->¶<!-- column: 0 -->¶a¶<!-- reset_layout -->', 'a'],

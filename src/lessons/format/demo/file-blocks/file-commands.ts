@@ -1,6 +1,7 @@
 /** Authors also name a file with a command: they paste its text below `cat app.yaml` or `vi app.yaml`. */
 import { baseName } from '../../../../sim/lib/paths.ts';
 import { aboutBlock } from '../block-words.ts';
+import { fenceAround } from '../code-blocks.ts';
 import type { Command, Piece, Warn } from '../pieces.ts';
 import { fitsName, isManifest, isPart } from './contents.ts';
 import { isFileName } from './naming.ts';
@@ -33,7 +34,7 @@ export function withPastedFiles(given: readonly Piece[], warn: Warn): Piece[] {
 
 /** @returns Markdown in which the block is that file */
 export function captionedBlock(path: string, text: string): string {
-  const fence = text.includes('```') ? '~~~~' : '```';
+  const fence = fenceAround(text.split('\n'));
   return `\`${path}\`\n\n${fence}${path.endsWith('.json') ? 'json' : 'yaml'}\n${text}${fence}`;
 }
 

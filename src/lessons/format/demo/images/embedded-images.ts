@@ -2,8 +2,8 @@
 import { blocksIn, isInBlock } from '../code-blocks.ts';
 import { CODE_SPAN } from '../markdown-lines.ts';
 
-/** Behind `](`, the label of a definition, or `src=`. */
-const EMBEDDED = /(?<=(?:\]\(|\]: ?|\bsrc=["'])<?)data:image\/[\w+.-]+;base64,[\w+/=]+/;
+/** Behind `](`, the label of a definition, or `src=`. A greedy pattern would overflow the stack on many megabytes. */
+const EMBEDDED = /(?<=(?:\]\(|\]: ?|\bsrc=["'])<?)data:image\/[\w+.-]+;base64,[\w+/=]+?(?![\w+/=])/;
 const CODE_OR_EMBEDDED = new RegExp(`${CODE_SPAN.source}|${EMBEDDED.source}`, 'g');
 /** Enough of a line to tell whether it is a fence. */
 const START_LENGTH = 200;

@@ -63,7 +63,7 @@ export function loadImages({ file, images: written = [] }: DemoSource, files: Fi
 function load(address: string, read: PublicFileReader | undefined): Loaded {
   if (isRemote(address)) return 'remote';
   if (address.startsWith('data:')) {
-    const base64 = /^data:[^,]*;base64,([A-Za-z\d+/]+={0,2})$/.exec(address)?.[1];
+    const base64 = /^data:[^,]*;base64,([A-Za-z\d+/]+?={0,2})$/.exec(address)?.[1];
     return base64 === undefined ? 'noImage' : { base64 };
   }
   const plain = address.replace(/[?#].*/, '').replaceAll('\\', '/');

@@ -1,6 +1,7 @@
 /** Takes the comments out of Markdown. A comment inside code is part of that code. */
 
-import { blockAt, blocksIn, type CodeBlock, isInBlock } from '../code-blocks.ts';
+import { blocksIn, type CodeBlock, isInBlock, nextBlock } from '../code-blocks.ts';
+import { Containers } from '../containers.ts';
 import { HEADING, lineBreaksIn, RULE } from '../markdown-lines.ts';
 import type { Piece, Warn } from '../pieces.ts';
 import { inBoth } from '../words.ts';
@@ -14,10 +15,13 @@ export interface PublicLine {
   readonly text: string;
   /** What was taken out of it. */
   readonly marks: readonly Mark[];
+  /** Set if `text` no longer shows which lists it is in: the line with its indentation, and with an empty comment for its own. */
+  readonly outline?: string | undefined;
 }
 
 /** Its groups are the label and the title. No renderer shows it, so the title of one that no link uses is a remark. */
 const LINK_DEFINITION = /^[\s>]*\[([^[\]^]+)\]: *\S+\s+(\(.*\)|".*"|'.*')$/;
+const NO_WORDS = /^[\s>]*(?:(?:[-*+]|\d+[.)])\s+)?$/;
 const EMPTY_ITEM = /^\s*(?:[-*+]|\d+[.)])$/;
 
 /** @param from  the index of the first line to read */
@@ -27,23 +31,24 @@ export function* linesWithoutComments(file: readonly string[], from: number, war
   const lowerCase = whole.toLowerCase();
   const isUsed = (label: string) => lowerCase.split(`[${label.toLowerCase()}]`, 3).length > 2;
   let rest = lines.slice(from).join('\n');
+  const containers = new Containers();
   let block: CodeBlock | undefined;
   let codeEnd = 0;
   for (let at = from; at < lines.length; at++) {
     const number = at + 1;
-    const { text, marks, length } =
+    const { text, marks, length, outline } =
       at < codeEnd ? asCode(lines[at] ?? '') : readLine(rest, number, (line) => lengthOfStep(file, line), warn);
     at += lineBreaksIn(rest.slice(0, length));
     rest = rest.slice(length + 1);
     const [, label = '', title] = (at >= codeEnd && LINK_DEFINITION.exec(text)) || [];
     if (title !== undefined && !isUsed(label))
       yield { number, text: '', marks: [...marks, ...marksOf(title.slice(1, -1), number, warn)] };
-    else yield { number, text, marks };
+    else yield { number, text, marks, outline };
     if (block && at <= block.end) continue;
-    lines[at] = text;
-    block = blockAt(lines, at);
-    if (block && isWhole(block, lines)) codeEnd = block.end;
-    else if (block && block.end < lines.length) {
+    lines[at] = outline ?? text;
+    block = nextBlock(lines, at, containers);
+    if (block && isWhole(block)) codeEnd = block.end;
+    else if (block?.closing !== undefined) {
       const { fence } = block;
       warn(
         number,
@@ -71,12 +76,13 @@ export function withNotesApart(pieces: readonly Piece[]): Piece[] {
 }
 
 function asCode(text: string) {
-  return { text, marks: [], length: text.length };
+  return { text, marks: [], length: text.length, outline: undefined };
 }
 
 /** A block whose closing fence was forgotten has swallowed prose, with its comments. */
-function isWhole({ end, fence, lines }: CodeBlock, file: readonly string[]): boolean {
-  return end < file.length && !lines.some((line) => line.startsWith(fence) && /^\w/.test(line.slice(fence.length)));
+function isWhole({ closing, fence, isQuoted, lines }: CodeBlock): boolean {
+  const opensBlock = (line: string) => line.startsWith(fence) && /^\w/.test(line.slice(fence.length));
+  return closing !== undefined && !lines.slice(isQuoted ? 1 : 0).some(opensBlock);
 }
 
 /**
@@ -89,11 +95,13 @@ function readLine(rest: string, number: number, lengthOfStep: (line: number) => 
   const lineEndFrom = (offset: number) => (rest.includes('\n', offset) ? rest.indexOf('\n', offset) : rest.length);
   let text = '';
   let offset = 0;
+  let lead: string | undefined;
   for (let comment = firstCommentIn(rest); comment; comment = firstCommentIn(rest.slice(offset))) {
     const { closed, closer, openingLength } = comment;
     const start = offset + comment.start;
     const line = number + lineBreaksIn(rest.slice(0, start));
     text += rest.slice(offset, start);
+    lead ??= text;
     offset = closed ? start + closed.length : lineEndFrom(start) + lengthOfStep(line);
     const inner = closed?.text ?? rest.slice(start + openingLength, offset);
     if (!closed)
@@ -110,7 +118,8 @@ function readLine(rest: string, number: number, lengthOfStep: (line: number) => 
   }
   const length = lineEndFrom(offset);
   text += rest.slice(offset, length);
-  return { text: offset === 0 ? text : text.trimEnd().replace(EMPTY_ITEM, ''), marks, length };
+  const outline = lead !== undefined && NO_WORDS.test(text) ? `${lead}<!---->` : undefined;
+  return { text: offset === 0 ? text : text.trimEnd().replace(EMPTY_ITEM, ''), marks, length, outline };
 }
 
 function lengthOfStep(file: readonly string[], line: number): number {

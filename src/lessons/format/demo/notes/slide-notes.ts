@@ -50,12 +50,24 @@ export function withoutSlideNotes(read: readonly PublicLine[], warn: Warn): Publ
         read[hidden]?.number ?? number,
         inBoth((words) => words.blockInNote),
       );
+    else if (slideEnd !== undefined && goesBeyondParagraph(lines.slice(at, end)))
+      warn(
+        number,
+        inBoth((words) => words.longNote(taken.findLast((line) => line.text !== '')?.number ?? number)),
+      );
     // `offstage` above a block of the note must not hide a later one.
     const others = hidden < end ? marks.filter(({ kind }) => kind !== 'offstage') : marks;
     kept.push({ number, text: '', marks: [...noteOf(lines.slice(at, end)), ...others] });
     at = end;
   }
   return kept;
+}
+
+/** The author of such a note may have meant only its first paragraph, or may have written it for the audience. */
+function goesBeyondParagraph([first = '', ...others]: readonly string[]): boolean {
+  const beginsOther = (text: string, at: number) =>
+    text !== '' && !OPENING.test(text) && (others[at - 1] === '' || /^(?:#+ |!\[|<img |```|~~~)/.test(text));
+  return first.replace(OPENING, '').trim() !== '' && others.some(beginsOther);
 }
 
 /** @returns the index of the line that ends the slide; undefined if this is no slide, but a section of a longer text */

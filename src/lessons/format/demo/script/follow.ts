@@ -16,8 +16,8 @@ import type {
 import { FOLDER } from '../../../../shell/laptop/dry-run/dry-shell.ts';
 import type { KnownState } from '../../../../shell/laptop/dry-run/known-state.ts';
 import { callsIn } from '../../../../shell/laptop/dry-run/names.ts';
-import { splitShellComments } from '../notes/shell-comments.ts';
 import type { Warn } from '../pieces.ts';
+import { splitShellComments } from '../shell-comments.ts';
 import { textOfComment } from '../shell-text.ts';
 import { KITS, type Kit, LOADS_MAGIC, roleOf, SETTING } from './kits.ts';
 import { commandOf, shownWordsOf } from './shown-words.ts';

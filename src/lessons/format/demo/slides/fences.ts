@@ -1,5 +1,6 @@
 /** Reads what Slidev and presenterm write on a fence, and presenterm's hidden lines. */
 import { blockAt, blocksIn, type CodeBlock } from '../code-blocks.ts';
+import { withFlatBlocks } from '../flat-blocks.ts';
 import type { PublicLine } from '../notes/comments.ts';
 import type { Piece } from '../pieces.ts';
 import type { Report } from './report.ts';
@@ -34,7 +35,8 @@ export function withPlainFences(source: readonly PublicLine[], report: Report) {
 
 /** Slidev animates the blocks inside one, and ignores the text between them. */
 function innerBlocks(lines: readonly PublicLine[]): PublicLine[] {
-  return blocksIn(lines.map(({ text }) => text)).flatMap(({ end, start }) => lines.slice(start, end + 1));
+  const flat = withFlatBlocks(lines, () => {});
+  return blocksIn(flat.map(({ text }) => text)).flatMap(({ end, start }) => flat.slice(start, end + 1));
 }
 
 /** @param hidden  gets the numbers of the hidden commands */

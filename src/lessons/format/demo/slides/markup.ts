@@ -1,4 +1,6 @@
 /** Takes the markup of other tools out of a deck's prose. Code stays as it is. */
+import { decodeHTMLStrict } from 'entities/decode';
+import { plainText } from '../../../../sim/lib/schema/plain-text.ts';
 import { imageLink, WRITTEN_IMAGE } from '../images/image-links.ts';
 import { BOX, HEADING, RULE } from '../markdown-lines.ts';
 import type { PublicLine } from '../notes/comments.ts';
@@ -24,7 +26,6 @@ const STYLING: readonly (readonly [RegExp, string])[] = [
   [/^(#{1,6} )\[fit\] */gm, '$1'],
   // GitHub's alerts
   [/^( *> *)\[!(\w+)\]/gm, '$1**$2**'],
-  [/&(?:nbsp|ensp|emsp);/g, ' '],
 ];
 
 const DEFINITION = /^ {0,3}\[([^[\]\n]{1,999})\]: *(?:<([^<>\n]*)>|(\S+)).*$/gm;
@@ -59,7 +60,15 @@ export function withoutMarkup(source: readonly PublicLine[], report: Report): Pu
   for (const [pattern, replacement] of STYLING)
     prose.rewrite(pattern, (found) => replacement.replace(/\$(\d)/g, (_, group: string) => found[Number(group)] ?? ''));
   rewriteClasses(prose);
+  prose.rewrite(/(?<!\\)&#?\w+;/g, ([entity]) => textOfEntity(entity));
   return prose.lines(withImagesBelowHeadings);
+}
+
+/** A sign that could be taken for Markdown stays a reference, which every renderer knows. */
+function textOfEntity(entity: string): string {
+  const text = plainText(decodeHTMLStrict(entity)).replace(/\s/g, ' ');
+  if (text === entity || /^&(?:lt|gt|amp|quot);$/.test(entity)) return entity;
+  return text.replace(/[!-&(-/:-@[-`{-~]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 }
 
 function rewriteImages(prose: ProseText): void {

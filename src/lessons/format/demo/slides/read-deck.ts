@@ -1,10 +1,12 @@
 /** Turns what tools for slides and sites write into plain Markdown, before the reader sees it. Each line keeps its number in the file. */
+import { withFlatBlocks } from '../flat-blocks.ts';
 import { linesWithoutComments, type PublicLine } from '../notes/comments.ts';
 import { withoutSlideNotes } from '../notes/slide-notes.ts';
 import type { Piece, Warn } from '../pieces.ts';
 import { withHiddenOffstage, withPlainFences } from './fences.ts';
+import { withoutHidden, withoutUnusedDefinitions } from './hidden.ts';
 import { withoutMarkup } from './markup.ts';
-import { reportTo } from './report.ts';
+import { type Report, reportTo } from './report.ts';
 import { withoutSettings } from './settings.ts';
 import { withHighlightsAsFences } from './shortcodes.ts';
 
@@ -19,9 +21,13 @@ export function readDeck(
   read: (lines: readonly PublicLine[]) => Piece[],
 ): Piece[] {
   const report = reportTo(warn);
-  const uncommented = [...linesWithoutComments(withHighlightsAsFences(file), from, warn)];
-  const slides = withoutSettings(uncommented, file.slice(0, from), report);
-  // The notes go before the markup, so that an image in a note does not reach the audience.
-  const { hidden, lines } = withPlainFences(withoutSlideNotes(slides, warn), report);
+  const { hidden, lines } = withPlainFences(publicLinesOf(file, from, warn, report), report);
   return withHiddenOffstage(read(withoutMarkup(lines, report)), hidden, report);
+}
+
+/** The lines without notes and without what is hidden. These go before the markup, so that an image in them does not reach the audience. */
+export function publicLinesOf(file: readonly string[], from: number, warn: Warn, report: Report): PublicLine[] {
+  const uncommented = withFlatBlocks([...linesWithoutComments(withHighlightsAsFences(file), from, warn)], warn);
+  const slides = withoutSettings(withoutHidden(uncommented, report), file.slice(0, from), report);
+  return withoutUnusedDefinitions(withoutSlideNotes(slides, warn), report);
 }

@@ -57,7 +57,7 @@ export function withoutSettings(
     else if (taken.some((each) => SLIDEV_FIELD.test(each.text))) honour(taken, next, report);
     else report.note(line.number + 1, (words) => words.unknownSettings);
   }
-  for (const { hiddenAt } of slides) if (hiddenAt) report.note(hiddenAt, (words) => words.hiddenSlide);
+  for (const { hiddenAt } of slides) if (hiddenAt) report.hidden(hiddenAt, (words) => words.hiddenSlide);
   return slides.flatMap(({ hiddenAt, lines }) => (hiddenAt ? [] : lines));
 }
 
@@ -110,7 +110,7 @@ function honour(settings: readonly NumberedLine[], slide: Slide, report: Report)
  */
 function addLines(lines: readonly PublicLine[], slide: Slide, report: Report): boolean {
   let endsSlide = false;
-  for (const { marks, number, text } of lines) {
+  for (const { marks, number, outline, text } of lines) {
     const kept = marks.flatMap((mark): Mark[] => {
       if (mark.kind !== 'note') return [mark];
       const instruction = instructionOf(mark.text);
@@ -124,7 +124,7 @@ function addLines(lines: readonly PublicLine[], slide: Slide, report: Report): b
     });
     const isPause = lines.length === 1 && PAUSE.test(text);
     if (isPause) report.pause(number, text);
-    slide.lines.push({ number, text: isPause ? '' : text, marks: kept });
+    slide.lines.push({ number, text: isPause ? '' : text, marks: kept, outline });
   }
   return endsSlide;
 }

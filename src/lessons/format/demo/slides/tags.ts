@@ -2,13 +2,17 @@
  * Turns HTML and components into Markdown, or leaves them out. A word in angle brackets is a tag only if it has a partner, closes itself
  * or has an attribute, so `<pod-name>` and `<none>` stay text.
  */
+import { decodeHTMLStrict } from 'entities/decode';
+import { plainText } from '../../../../sim/lib/schema/plain-text.ts';
+import { fenceAround } from '../code-blocks.ts';
 import { imageLink } from '../images/image-links.ts';
 import { attributeOf } from './attributes.ts';
 import { LINE_BREAK, PARAGRAPH_BREAK, type ProseText } from './prose-text.ts';
 import type { Report } from './report.ts';
 
 const ATTRIBUTES = `(?:[^<>=\\n]|\\n(?!\\n)|=(?!["'])|="[^"]{0,4000}"|='[^']{0,4000}'){0,2000}`;
-const TAG = new RegExp(`<(/?)([a-z][\\w.-]*(?::[a-z][\\w.-]*)?)((?:\\s${ATTRIBUTES})?/?)>`, 'gi');
+/** Its groups are the slash of a closing one, the name and the attributes. */
+export const TAG = new RegExp(`<(/?)([a-z][\\w.-]*(?::[a-z][\\w.-]*)?)((?:\\s${ATTRIBUTES})?/?)>`, 'gi');
 /** What follows the name of an element. It ends at the next opening tag of that name, so `<code>` as a placeholder takes nothing along. */
 const REST = `(?:\\s${ATTRIBUTES})?(?<!/)>((?:(?!<\\1[\\s>])[\\s\\S])*?)</\\1\\s*>`;
 /** The groups of each are the name and the content. */
@@ -28,7 +32,6 @@ const BLOCK =
 const DECORATION =
   /^(?:source|link|meta|input|col|wbr|a|i|span|v-[\w-]+|(?:carbon|mdi|logos|twemoji|uim|ph|ri)-.*|.*:.*)$/;
 const REVEALS = /^v-?(?:clicks?|after|switch)$/;
-const ENTITIES: Readonly<Record<string, string>> = { lt: '<', gt: '>', quot: '"', amp: '&' };
 
 export function rewriteTags(prose: ProseText, report: Report): void {
   rewriteElements(prose, report);
@@ -53,7 +56,8 @@ export function rewriteTags(prose: ProseText, report: Report): void {
 function rewriteElements(prose: ProseText, report: Report): void {
   prose.rewrite(ELEMENTS.pre, ([, , content = '']) => {
     const code = decoded(content.replace(/<\/?(?:code|span|b)\b[^<>]*>/g, '')).replace(/^\n+|\s+$/g, '');
-    return `${LINE_BREAK}${prose.keep(['```text', code, '```'].join('\n'))}${LINE_BREAK}`;
+    const fence = fenceAround(prose.restored(code).split('\n'));
+    return `${LINE_BREAK}${prose.keep([`${fence}text`, code, fence].join('\n'))}${LINE_BREAK}`;
   });
   prose.rewrite(ELEMENTS.code, ([, , content = '']) => {
     const code = decoded(prose.restored(content)).replace(/\s+/g, ' ');
@@ -75,5 +79,5 @@ function rewriteElements(prose: ProseText, report: Report): void {
 }
 
 function decoded(html: string): string {
-  return html.replace(/&(lt|gt|quot|amp);/g, (entity, name: string) => ENTITIES[name] ?? entity);
+  return html.replace(/&#?\w+;/g, (entity) => plainText(decodeHTMLStrict(entity)));
 }

@@ -3,6 +3,8 @@ import { localizer } from '../../../texts/localized-text.ts';
 
 const english = {
   hiddenSlide: 'this slide is hidden, so it is neither shown nor played',
+  hiddenText: 'what begins here is hidden, so it is neither shown nor played',
+  hiddenWithoutEnd: (closer: string) => `this has no end, so it hides the rest of the file; close it with ${closer}`,
   included: (what: string) => `${what} includes another file, which is left out; paste its text here`,
   leftOut: (what: string) => `${what} is left out, because only its own tool can show it`,
   unknownSettings: 'these lines are taken for the settings of a slide, and are left out',
@@ -15,6 +17,8 @@ const english = {
 
 const spanish: typeof english = {
   hiddenSlide: 'esta diapositiva está oculta, así que no se muestra ni se ejecuta',
+  hiddenText: 'lo que empieza aquí está oculto, así que no se muestra ni se ejecuta',
+  hiddenWithoutEnd: (closer) => `esto no termina, así que oculta el resto del archivo; ciérralo con ${closer}`,
   included: (what) => `${what} incluye otro archivo, que se omite; pega aquí su texto`,
   leftOut: (what) => `${what} se omite, porque solo su propia herramienta puede mostrarlo`,
   unknownSettings: 'estas líneas se toman por los ajustes de una diapositiva y se omiten',
