@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { generator } from '../../../../src/host/serve/page/document.ts';
-import { writeFolder } from '../../../../src/host/serve/page/folder/write-folder.ts';
+import { replaceFiles, writeFolder } from '../../../../src/host/serve/page/folder/write-folder.ts';
 import { LIST_NAME } from '../../../../src/host/serve/page/folder/written-list.ts';
 
 type Contents = Record<string, string>;
@@ -95,11 +95,46 @@ it("keeps what the owner has put among the program's files, also at a third run"
 
 it('keeps and names a file that the owner has replaced, but removes a page whose line endings have changed', () => {
   const folder = newFolder();
-  write(folder, { ...first, 'sitemap.xml': generator });
+  const texts = { 'en/learn/secret.html': `${generator}\n`, [`${appOf('a')}/worker.js`]: 'code\n' };
+  write(folder, { ...first, ...texts, 'sitemap.xml': generator });
   const own = { 'en/learn/secret.png': 'my picture', 'sitemap.xml': 'mine' };
   put(folder, { ...own, 'en/learn/secret.html': `${generator}\r\n`, [`${appOf('a')}/worker.js`]: 'code\r\n' });
   expect(write(folder, second)).toMatchObject({ replaced: Object.keys(own) });
   expect(entriesOf(folder)).toEqual(fresh(second, own));
+});
+
+it.each([
+  ['en/learn/secret.png', { ...first, 'en/learn/secret.png': 'a newer preview' }],
+  ['en/learn/secret.html', first],
+  ['en/learn/secret.html', second],
+  [`${appOf('a')}/worker.js`, first],
+  [`${appOf('a')}/worker.js`, second],
+])('keeps and names %s at every later run once the owner has changed it (%#)', (path, site) => {
+  const folder = newFolder();
+  write(folder, first);
+  put(folder, { [path]: `${generator}mine` });
+  for (const _run of [2, 3]) {
+    expect(write(folder, site)).toMatchObject({ replaced: [path] });
+    replaceFiles(new Map([[path, Buffer.from('played')]]), folder);
+    expect(readFileSync(join(folder, path), 'utf8')).toContain('mine');
+  }
+});
+
+it.each(['index.html', 'offline.js'])('writes nothing if the site needs another %s than the edited one', (path) => {
+  const folder = newFolder();
+  write(folder, first);
+  const before = entriesOf(put(folder, { [path]: `${generator}mine` }));
+  expect(write(folder, second)).toContain(`${path} was changed after an earlier run wrote it`);
+  expect([entriesOf(folder), readFileSync(join(folder, path), 'utf8')]).toEqual([before, `${generator}mine`]);
+});
+
+it("takes neither a played preview nor the files of a failed run for the owner's", () => {
+  const folder = newFolder({ blocked: 'a file' });
+  write(folder, first);
+  replaceFiles(new Map([['en/learn/secret.png', Buffer.from('played')]]), folder);
+  expect(readFileSync(join(folder, 'en/learn/secret.png'), 'utf8')).toBe('played');
+  expect(write(folder, { 'offline.js': 'half', 'blocked/x.png': '', 'index.html': 'half' })).toContain('be saved');
+  expect(write(folder, first)).toMatchObject({ count: 8, replaced: [] });
 });
 
 it('writes nothing if it would replace a file of the owner', () => {

@@ -7,7 +7,7 @@ import { generator } from '../document.ts';
 import { NOT_FOUND_PATH } from '../not-found-page.ts';
 import { SNAPSHOTS_FOLDER } from '../site-snapshots.ts';
 import { SITEMAP_PATH } from '../sitemap.ts';
-import { checksumOf, type WrittenList } from './written-list.ts';
+import { checksumOf, hasChecksum, type WrittenList } from './written-list.ts';
 
 const APP_PATH = /^app-[0-9a-f]{12}(\/|$)/;
 const SNAPSHOT_NAME = /^\w+-[0-9a-f]{32}\.image$/;
@@ -18,15 +18,15 @@ const APP_FILE = /^(worker\.js|lesson\..+\.json)$/;
 export const isMarkable = (path: string) => /\.(html|xml)$/.test(path);
 
 /**
- * Whether a listed file is still the program's. Git or an editor may have changed a page or a script, so only other files must have their checksum.
+ * Whether a listed file is still the program's. One that is listed without a checksum is known by its name or its mark.
  * The list may be wrong, so a link and a path that leaves the folder never count.
  */
 export function isStillOwn(folder: string, path: string, checksum: string): boolean {
   if (!isPlainFileIn(folder, path)) return false;
-  if (APP_PATH.test(path) || isSnapshot(path)) return true;
+  if (isSnapshot(path) || (checksum === '' && APP_PATH.test(path))) return true;
   const content = attempt(() => readFileSync(join(folder, path)));
   if (content === undefined) return false;
-  return isMarkable(path) ? content.includes(generator) : checksumOf(content) === checksum;
+  return checksum === '' ? isMarkable(path) && content.includes(generator) : hasChecksum(content, checksum);
 }
 
 /** Releases up to 1.4.0 kept no list. Their files are searched if there is none, or if one of them has written since. */
@@ -53,7 +53,7 @@ export function unlistedOwnFiles(folder: string, list: WrittenList | undefined):
   return new Map([...others.map((path) => [path, ''] as const), ...previews]);
 }
 
-function isSnapshot(path: string): boolean {
+export function isSnapshot(path: string): boolean {
   return path.startsWith(SNAPSHOTS_FOLDER) && SNAPSHOT_NAME.test(path.slice(SNAPSHOTS_FOLDER.length));
 }
 

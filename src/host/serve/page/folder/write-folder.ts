@@ -2,15 +2,17 @@
 
 import { lstatSync, readFileSync, rmdirSync, unlinkSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { explainSaveProblem, type SaveProblem, systemReason } from '../../../../platform/save-problem.ts';
+import { explainSaveProblem, systemReason } from '../../../../platform/save-problem.ts';
 import { attempt } from '../../../nodejs/attempt.ts';
 import { saveFile } from '../../../nodejs/save-file.ts';
 import { isOwnPage } from '../document.ts';
 import { NOT_FOUND_PATH } from '../not-found-page.ts';
 import { contentOf, type Site } from '../site.ts';
 import { SITEMAP_PATH } from '../sitemap.ts';
-import { isMarkable, isStillOwn, unlistedOwnFiles } from './own-files.ts';
-import { checksumOf, readWrittenList, saveWrittenList, type WrittenList } from './written-list.ts';
+import { isMarkable, isSnapshot, isStillOwn, unlistedOwnFiles } from './own-files.ts';
+import { checksumOf, hasChecksum, readWrittenList, saveWrittenList, type WrittenList } from './written-list.ts';
+
+const IMAGE = /\.(?:png|svg|gif|jpe?g|webp)$/;
 
 interface Removal {
   /** Paths in the site. */
@@ -33,44 +35,63 @@ export interface WrittenFolder extends Removal {
 export function writeFolder(site: Site, snapshots: readonly string[], folder: string): WrittenFolder | string {
   const listed = readWrittenList(folder);
   const unlisted = unlistedOwnFiles(folder, listed);
+  const known: WrittenList = new Map([...(listed ?? []), ...unlisted]);
   const isForeign = (path: string) => {
     const content = attempt(() => readFileSync(join(folder, path)));
-    if (content === undefined) return false;
-    // Not all files of a release without a list can be recognised.
-    return isMarkable(path) ? !isOwnPage(String(content)) : unlisted.size === 0 && !listed?.has(path);
+    if (content === undefined || (known.has(path) && isSnapshot(path))) return false;
+    // Not all files of a release without a list can be recognised, and such a release may have written over listed ones.
+    const checksum = unlisted.size === 0 ? listed?.get(path) : '';
+    if (checksum) return !hasChecksum(content, checksum);
+    return isMarkable(path) ? !isOwnPage(String(content)) : checksum === undefined;
   };
-  // A host may have its own page for wrong addresses, and its own sitemap.
-  const paths = [...site.keys()].filter((path) => ![NOT_FOUND_PATH, SITEMAP_PATH].includes(path) || !isForeign(path));
-  const foreign = paths.find(isForeign);
-  if (foreign !== undefined)
-    return `${join(folder, foreign)} is another ${isMarkable(foreign) ? 'page' : 'file'} and stays as it is: name an empty folder.`;
+  const all = [...site.keys()].map((path) => [path, contentOf(site, path) ?? ''] as const);
+  const foreign = all.filter(([path]) => isForeign(path));
+  // An old page or script would name files that are gone. A host may have its own page for wrong addresses, and its own sitemap.
+  const [blocking] =
+    foreign.find(([path, content]) => {
+      const mayStay = known.has(path) && (IMAGE.test(path) || known.get(path) === checksumOf(content));
+      return !mayStay && ![NOT_FOUND_PATH, SITEMAP_PATH].includes(path);
+    }) ?? [];
+  if (blocking !== undefined)
+    return known.has(blocking)
+      ? `${join(folder, blocking)} was changed after an earlier run wrote it, and the site needs a new one: move it away, or name an empty folder.`
+      : `${join(folder, blocking)} is another ${isMarkable(blocking) ? 'page' : 'file'} and stays as it is: name an empty folder.`;
 
-  const contents = paths.map((path) => [path, contentOf(site, path) ?? ''] as const);
+  const contents = all.filter((each) => !foreign.includes(each));
   const own: WrittenList = new Map([
     ...snapshots.map((path) => [path, ''] as const),
     ...contents.map(([path, content]) => [path, checksumOf(content)] as const),
   ]);
-  const earlier = [...unlisted, ...(listed ?? [])].filter(([path]) => !own.has(path));
-  let problem = saveWrittenList(folder, new Map([...own, ...earlier]));
+  const earlier = [...known].filter(([path]) => !own.has(path));
+  let problem = saveWrittenList(folder, withBothChecksums(known, own));
   for (const [path, content] of contents) problem ??= saveFile(join(folder, path), content, { makesFolders: true });
   if (problem) return explainSaveProblem(problem);
 
   const removal = removeFiles(folder, new Map(earlier));
-  problem = saveWrittenList(folder, new Map([...own, ...earlier.filter(([path]) => removal.failed.has(path))]));
-  return problem ? explainSaveProblem(problem) : { count: paths.length, ...removal };
+  // A replaced file stays listed, so that the next run knows why it is there.
+  const left = earlier.filter(([path]) => removal.failed.has(path) || removal.replaced.includes(path));
+  problem = saveWrittenList(folder, new Map([...own, ...left]));
+  return problem ? explainSaveProblem(problem) : { count: contents.length, ...removal };
 }
 
-/** Gives files that `writeFolder` has written another content. @returns a sentence if that has failed */
+/** Gives files that `writeFolder` has written another content, but not those of the owner. @returns a sentence if that has failed */
 export function replaceFiles(files: ReadonlyMap<string, Uint8Array>, folder: string): string | undefined {
-  const list = new Map(readWrittenList(folder));
-  let problem: SaveProblem | undefined;
-  for (const [path, content] of files) {
-    problem ??= saveFile(join(folder, path), content);
-    if (!problem) list.set(path, checksumOf(content));
-  }
-  const ofList = saveWrittenList(folder, list);
-  problem ??= ofList;
+  const listed: WrittenList = readWrittenList(folder) ?? new Map();
+  const contents = [...files].filter(([path]) => isStillOwn(folder, path, listed.get(path) ?? ''));
+  const own = new Map(contents.map(([path, content]) => [path, checksumOf(content)]));
+  let problem = saveWrittenList(folder, withBothChecksums(listed, own));
+  for (const [path, content] of contents) problem ??= saveFile(join(folder, path), content);
+  problem ??= saveWrittenList(folder, new Map([...listed, ...own]));
   return problem && explainSaveProblem(problem);
+}
+
+/** A file that was listed without a checksum stays so until it is written. */
+function withBothChecksums(before: WrittenList, after: WrittenList): WrittenList {
+  const both = [...after].map(([path, checksum]) => {
+    const old = before.get(path);
+    return [path, old === undefined ? checksum : old && `${old} ${checksum}`] as const;
+  });
+  return new Map([...before, ...both]);
 }
 
 function removeFiles(folder: string, files: WrittenList): Removal {

@@ -11,11 +11,18 @@ import { saveFile } from '../../../nodejs/save-file.ts';
 export const LIST_NAME = '.k8s-descompuesto.json';
 const VERSION = 1;
 
-/** The checksum of each file, by its path in the site. It is empty for a file that is listed before its content is known. */
+/** The checksum of each file, by its path in the site. It is empty for a file that is listed before its content is known. While a file is replaced, it has both checksums, with a space between. */
 export type WrittenList = ReadonlyMap<string, string>;
 
 export function checksumOf(content: string | Uint8Array): string {
   return createHash('sha256').update(content).digest('hex').slice(0, 16);
+}
+
+/** Git may have changed the line endings of a text. */
+export function hasChecksum(content: Buffer, listed: string): boolean {
+  const unix = Buffer.from(content.toString('latin1').replaceAll('\r\n', '\n'), 'latin1');
+  const sums = listed.split(' ');
+  return sums.includes(checksumOf(content)) || sums.includes(checksumOf(unix));
 }
 
 /** @returns undefined if the folder has no list, or a damaged one */
