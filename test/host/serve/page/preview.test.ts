@@ -4,6 +4,7 @@ import { inflateSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { type Layer, pngOf } from '../../../../src/host/serve/page/png.ts';
 import { layersOf } from '../../../../src/host/serve/page/preview/layers.ts';
+import { writable } from '../../../../src/host/serve/page/preview/letters.ts';
 import { roundedBox, stroke } from '../../../../src/host/serve/page/preview/outlines.ts';
 import { colours } from '../../../../src/host/serve/page/preview/paint.ts';
 import { signs } from '../../../../src/host/serve/page/preview/signs.ts';
@@ -84,4 +85,13 @@ test('a wire adds to the variety of a scene, and a second one like it does not',
   if (!scene) throw new Error('no sample has a link');
   expect(varietyOf(scene)).toBeGreaterThan(varietyOf({ ...scene, links: [] }));
   expect(varietyOf(scene)).toBe(varietyOf({ ...scene, links: [...scene.links, ...scene.links] }));
+});
+
+test.each([
+  ['日本語', ''],
+  ['a 日本語', ''],
+  ['n\u0303a 🚀', 'ña'],
+])('the title %j is written as %j', (title, expected) => {
+  const font = Object.fromEntries([...'añ ?'].map((letter) => [letter, { advance: 1, outline: [] }]));
+  expect(writable(font, title)).toBe(expected);
 });

@@ -5,7 +5,7 @@ import { logo } from '../../../../ui/web/site/logo.ts';
 import { wrap } from '../../../../ui/words/line.ts';
 import { type Layer, placed, pngOf } from '../png.ts';
 import { layersOf } from './layers.ts';
-import { type Fonts, widthOf, written } from './letters.ts';
+import { type Fonts, widthOf, writable, written } from './letters.ts';
 import { closed, roundedBox, stroke } from './outlines.ts';
 import { colours } from './paint.ts';
 import { stillDrawingOf } from './still-drawing.ts';
@@ -49,7 +49,7 @@ function sceneLayers(scene: ClusterScene, fonts: Fonts): Layer[] {
 
 function headingLayers({ subject, title }: Heading, { bold, plain }: Fonts): Layer[] {
   const { left, width } = column;
-  const [lines, below] = [linesOf(title, 14, 5), linesOf(subject, 23, 4)];
+  const [lines, below] = [linesOf(writable(bold, title), 14, 5), linesOf(writable(plain, subject), 23, 4)];
   const pixels = Math.min(50, ...lines.map((line) => width / widthOf(bold, line)));
   const top = 350 + 0.8 * pixels - (1.16 * pixels * lines.length + 37 * below.length) / 2 - 20;
   const end = top + 1.16 * pixels * (lines.length - 1);

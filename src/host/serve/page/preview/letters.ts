@@ -31,6 +31,14 @@ export function widthOf(font: Font, text: string): number {
   return lettersOf(font, text).reduce((sum, { advance }) => sum + advance, 0) / 1_000;
 }
 
+/** Signs such as emoji are left out. @returns '' if the font lacks a letter or a digit, because the rest would be misread */
+export function writable(font: Font, text: string): string {
+  const letters = [...text.normalize()];
+  const has = (letter: string) => (font[letter] ?? signs[letter]) !== undefined;
+  if (letters.some((letter) => !has(letter) && /[\p{L}\p{N}]/u.test(letter))) return '';
+  return letters.filter(has).join('').trim();
+}
+
 function lettersOf(font: Font, text: string) {
   return [...text].flatMap((letter) => font[letter] ?? signs[letter] ?? font['?'] ?? []);
 }
