@@ -4,7 +4,7 @@ import { packDemo } from '../../lessons/demo/pack-demo.ts';
 import { folderInMemory } from '../../lessons/format/demo/demo-folder.ts';
 import { warningLine } from '../../lessons/format/demo/warning-line.ts';
 import type { WrittenLesson } from '../../lessons/format/lesson/lesson.ts';
-import { hasOwnNotes } from '../../lessons/format/lesson/speaker-notes.ts';
+import { hasOwnNotes, withoutOwnNotes } from '../../lessons/format/lesson/speaker-notes.ts';
 import { fileNameOf } from '../../platform/path.ts';
 import { fileList, nameList } from '../../shell/laptop/home/name-list.ts';
 import { HOME, isFolderCopy, usesPrivateFile } from '../../shell/laptop/home/real-files.ts';
@@ -14,9 +14,13 @@ import { textFor } from '../../ui/tutor/app/text/text.ts';
 import { type CommandContext, complain, exitStatus } from './command.ts';
 import { withDemoFolderOpener } from './demo-folders.ts';
 import { printedFilesOf } from './export/way-back.ts';
+import type { Parsed } from './flags.ts';
+import { isOwnComputer } from './listening.ts';
 
 const MAX_ON_SCREEN = 5;
 const MAX_PLACES = 8;
+
+type Flags = Pick<Parsed, 'switches' | 'values'>;
 
 interface HandedOut {
   readonly lessons: readonly WrittenLesson[];
@@ -27,6 +31,7 @@ interface HandedOut {
 /** @param hasAudience  false if only the speaker's own browser gets the lessons */
 export async function handOut(
   lessons: readonly WrittenLesson[],
+  { switches }: Flags,
   language: Language,
   context: CommandContext,
   hasAudience = true,
@@ -36,16 +41,18 @@ export async function handOut(
   const tell = (sentence: string) => complain(context, sentence, exitStatus.good);
   for (const warning of lessons.flatMap(({ demo }) => demo?.warnings ?? []))
     context.stderr.write(`${warningLine(warning, language)}\n`);
+  const keepsSecrets = switches.has('with-secrets') || !hasAudience;
   const packed: WrittenLesson[] = [];
   const warnings: string[] = [];
   for (const each of lessons) {
-    const { images, lesson, withheld } = await packDemo(each, context.platform.files);
+    const { images, lesson, masked, withheld } = await packDemo(each, context.platform.files, keepsSecrets);
     packed.push(lesson);
     const name = nameAmong(each, lessons);
     const files = lesson.demo?.files ?? [];
     if (files.length > 0) tell(words.handedOut(name, listOf(files.map(([path]) => path))));
     if (images?.paths.length) tell(words.images(name, listOf(images.paths)));
     for (const problem of images?.problems ?? []) context.stderr.write(`${warningLine(problem, language)}\n`);
+    if (masked.length > 0) warnings.push(words.masked(name, listOf(masked)));
     for (const [cause, advice] of Object.entries(words.withheld)) {
       const paths = withheld.flatMap((one) => (one.cause === cause ? one.path : []));
       if (paths.length > 0) warnings.push(`${words.needs(name, listOf(paths))} ${advice}`);
@@ -58,17 +65,19 @@ export async function handOut(
   return { lessons: inOwnFolders(packed), notice: warnings[0] ?? brought };
 }
 
-/** A site keeps the notes for its notes window, and has no secret with which it could tell the speaker from a visitor. */
+/** A site cannot tell the speaker from a visitor, so it has the notes only with `--with-notes`. */
 export async function handOutSite(
   lessons: readonly WrittenLesson[],
+  flags: Flags,
   language: Language,
   context: CommandContext,
 ): Promise<readonly WrittenLesson[]> {
-  const handed = await handOut(lessons, language, context);
-  const { notesInSite } = textFor(language).learning.demoFiles;
+  const handed = await handOut(lessons, flags, language, context);
+  const { notesInSite, notesLeftOut } = textFor(language).learning.demoFiles;
+  const keepsNotes = flags.switches.has('with-notes');
   for (const lesson of lessons.filter(hasOwnNotes))
-    complain(context, notesInSite(nameAmong(lesson, lessons)), exitStatus.good);
-  return handed.lessons;
+    complain(context, (keepsNotes ? notesInSite : notesLeftOut)(nameAmong(lesson, lessons)), exitStatus.good);
+  return keepsNotes ? handed.lessons : handed.lessons.map(withoutOwnNotes);
 }
 
 /**
@@ -77,11 +86,12 @@ export async function handOutSite(
  */
 export async function handOutTalk(
   lessons: readonly WrittenLesson[],
-  hasRoom: boolean,
+  flags: Flags,
   language: Language,
   context: CommandContext,
 ): Promise<HandedOut & { readonly context: CommandContext }> {
-  const handed = await handOut(lessons, language, context, hasRoom);
+  const hasAudience = flags.switches.has('room') || !isOwnComputer(flags.values.get('host'));
+  const handed = await handOut(lessons, flags, language, context, hasAudience);
   const filesOf = (file: string) => handed.lessons[lessons.findIndex(({ demo }) => demo?.file === file)]?.demo?.files;
   return {
     ...handed,

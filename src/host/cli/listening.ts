@@ -14,3 +14,8 @@ export function listeningFrom({ values }: Parsed): Listening | string {
     return `--host takes an address of this computer, such as 0.0.0.0 for all of them, not ${JSON.stringify(host)}.`;
   return { host, port };
 }
+
+/** Whether only this computer can reach that `--host`. Any other name may lead to the network. */
+export function isOwnComputer(host = '127.0.0.1'): boolean {
+  return /^(?:127(?:\.\d+){3}|::1|localhost)$/.test(host);
+}

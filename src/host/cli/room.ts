@@ -16,6 +16,7 @@ import { createSite } from '../serve/page/site.ts';
 import { createSiteSnapshots, snapshotPath } from '../serve/page/site-snapshots.ts';
 import { type CommandContext, complain, exitStatus } from './command.ts';
 import { themeFor } from './commands/tutor.ts';
+import { isOwnComputer } from './listening.ts';
 import { takeHomePage } from './take-home.ts';
 import { waitForEnd } from './wait-for-end.ts';
 
@@ -44,9 +45,13 @@ const takeHomePath = 'take-home.html';
 async function serveTalk(
   { listening, language, presented, lessons }: RoomOptions,
   hasRoom: boolean,
-  { platform }: CommandContext,
+  context: CommandContext,
 ) {
-  const shown = hasRoom ? lessons?.map(withoutOwnNotes) : lessons;
+  const { platform } = context;
+  const isPrivate = !hasRoom && isOwnComputer(listening.host);
+  const shown = isPrivate ? lessons : lessons?.map(withoutOwnNotes);
+  if (!isPrivate && !hasRoom && presented.some(hasOwnNotes))
+    complain(context, textFor(language).learning.demoFiles.notesNeedRoom, exitStatus.good);
   const site = new Map(
     await createSite(platform.files, { language, lesson: presented[0]?.id, lessons: shown, hasRoom }),
   );

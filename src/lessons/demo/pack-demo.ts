@@ -2,10 +2,20 @@
 
 import type { Files } from '../../platform/files.ts';
 import { fileNameOf } from '../../platform/path.ts';
-import { fileOfText, type ReadOnlyFolder, type RefusedPath, type SharedFiles } from '../../platform/shared-folder.ts';
+import {
+  fileOfText,
+  type ReadOnlyFolder,
+  type RefusedPath,
+  type SharedFile,
+  type SharedFiles,
+} from '../../platform/shared-folder.ts';
 import { HOME } from '../../shell/laptop/home/real-files.ts';
 import { isOnMachine } from '../../shell/laptop/place.ts';
+import type { Shell } from '../../shell/laptop/shell.ts';
+import { withoutCommentedCommands } from '../format/demo/commented-commands.ts';
 import { folderOfDemo } from '../format/demo/demo-folder.ts';
+import { textOfDemo } from '../format/demo/demo-text.ts';
+import { isScriptName } from '../format/demo/file-names.ts';
 import { decodedTextOf } from '../format/demo/files-with-notes.ts';
 import { type LoadedImages, loadImages } from '../format/demo/images/load-images.ts';
 import type { WrittenLesson } from '../format/lesson/lesson.ts';
@@ -13,6 +23,8 @@ import { offerBlockFiles } from '../run/script/block-files.ts';
 import { textCommandsAt } from '../run/script/demonstration.ts';
 import { typeLine } from '../run/script/type-line.ts';
 import { openCluster } from '../start/open-cluster.ts';
+import { type SecretValue, SecretWatch } from './secret-values.ts';
+import { withoutSecrets } from './without-secrets.ts';
 
 /** A file that a command needs, and that other people do not get. */
 interface WithheldFile {
@@ -25,6 +37,8 @@ interface PackedDemo {
   /** It has `demo.files`, and no path of the author's computer. */
   readonly lesson: WrittenLesson;
   readonly withheld: readonly WithheldFile[];
+  /** The files in which a placeholder stands for each value of a Secret. */
+  readonly masked: readonly string[];
   /** The files of the images that it has, and why it lacks the others. */
   readonly images?: Pick<LoadedImages, 'paths' | 'problems'>;
 }
@@ -35,35 +49,36 @@ interface Uses {
   readonly readPrivate: readonly string[];
   /** The folders in which the shell has been, each with its slash. */
   readonly entered: readonly string[];
+  readonly secrets: readonly SecretValue[];
 }
 
-const UNUSED: Uses = { read: [], readPrivate: [], entered: [] };
+const UNUSED: Uses = { read: [], readPrivate: [], entered: [], secrets: [] };
 /** Keeps a folder of which no file is read, because a `cd` that fails would mislead all later commands. */
 const PLACEHOLDER = '.keep';
-/** Helm reads it only to leave files out, and those are not packed anyway. */
-const NOT_NEEDED = '.helmignore';
 
 /** @returns any other lesson as it is @throws InputError if the demo's cluster does not come up */
-export async function packDemo(lesson: WrittenLesson, files: Files): Promise<PackedDemo> {
+export async function packDemo(lesson: WrittenLesson, files: Files, keepsSecrets = false): Promise<PackedDemo> {
   const { demo } = lesson;
-  if (!demo) return { lesson, withheld: [] };
+  if (!demo) return { lesson, withheld: [], masked: [] };
   const folder = await folderOfDemo(lesson, files);
   const ownText = files.read(demo.file);
   const [only, other] = filesOf(folder).values();
   const isAlone = !other && (!only || decodedTextOf(only) === ownText);
-  const { entered, read, readPrivate } = isAlone ? UNUSED : await usesOf(lesson, files, folder);
+  const { entered, read, readPrivate, secrets } = isAlone ? UNUSED : await usesOf(lesson, files, folder);
   const now = filesOf(folder);
   const withheld: WithheldFile[] = [
-    ...readPrivate
-      .filter((path) => fileNameOf(path) !== NOT_NEEDED)
-      .map((path): WithheldFile => ({ path, cause: now.get(path)?.hasNotes ? 'notes' : 'private' })),
+    ...readPrivate.map((path): WithheldFile => ({ path, cause: now.get(path)?.hasNotes ? 'notes' : 'private' })),
     ...(folder.refused?.() ?? []),
   ];
   const isPacked = (path: string) => !withheld.some((each) => each.path === path);
-  const packed = read.toSorted().flatMap((path) => {
+  const used = read.toSorted().flatMap((path) => {
     const file = now.get(path);
-    return file && !file.isPrivate && isPacked(path) ? [[path, { text: file.text, mode: file.mode }] as const] : [];
+    return file && !file.isPrivate && isPacked(path)
+      ? [[path, { text: handedTextOf(path, file), mode: file.mode }] as const]
+      : [];
   });
+  const packed = keepsSecrets ? used : withoutSecrets(used, secrets, textOfDemo(lesson));
+  const masked = packed.filter((each) => !used.includes(each)).map(([path]) => path);
   const ordinary = [...now].flatMap(([path, { isPrivate }]) => (isPrivate ? [] : path));
   const kept = entered
     .filter((each) => ordinary.some((path) => path.startsWith(each)) && !packed.some(([path]) => path.startsWith(each)))
@@ -77,7 +92,16 @@ export async function packDemo(lesson: WrittenLesson, files: Files): Promise<Pac
     warnings: [],
     files: [...packed, ...kept],
   };
-  return { lesson: { ...lesson, folder: '.', demo: handed }, withheld, images: { paths, problems } };
+  return { lesson: { ...lesson, folder: '.', demo: handed }, withheld, masked, images: { paths, problems } };
+}
+
+function handedTextOf(path: string, { text }: SharedFile): string {
+  return isScriptName(path) || /^#!.*sh\b/.test(text) ? withoutCommentedCommands(text) : text;
+}
+
+/** Helm reads `.helmignore` only to leave files out, so its text goes nowhere. */
+export function privateFilesUsedIn(shell: Pick<Shell, 'home'>): string[] {
+  return [...shell.home().used].filter((path) => fileNameOf(path) !== '.helmignore');
 }
 
 function filesOf(folder: ReadOnlyFolder): SharedFiles {
@@ -89,15 +113,17 @@ async function usesOf(lesson: WrittenLesson, files: Files, folder: ReadOnlyFolde
   const prepared = await openCluster(lesson, lesson.world.seed, {}, { ...files, openDemoFolder: async () => folder });
   const { shell } = prepared;
   const entered = new Set<string>();
+  const secrets = new SecretWatch(prepared.world);
   const lines = lesson.steps.flatMap((_, step) => textCommandsAt(lesson, step, 'en').map((line) => ({ line, step })));
   for (const { line, step } of lines) {
     offerBlockFiles(shell, lesson, step);
     await typeLine(prepared, line);
+    secrets.look();
     const place = shell.place();
     if (isOnMachine(place, 'laptop') && place.directory.startsWith(HOME))
       entered.add(`${place.directory.slice(HOME.length)}/`);
   }
   await shell.second()?.endAll();
-  const { read, used } = shell.home();
-  return { read: [...read], readPrivate: [...used], entered: [...entered] };
+  const read = [...shell.home().read];
+  return { read, readPrivate: privateFilesUsedIn(shell), entered: [...entered], secrets: secrets.values };
 }

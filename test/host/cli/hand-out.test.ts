@@ -100,7 +100,7 @@ function contextWith(output = { stdout: '', stderr: '' }): CommandContext {
 
 const told = { stdout: '', stderr: '' };
 const own = loadDemo(nodeFiles, join(folder, 'talk.md'), [])!;
-const handed = await handOutTalk([own], false, 'en', contextWith(told));
+const handed = await handOutTalk([own], { switches: new Set(), values: new Map() }, 'en', contextWith(told));
 const lesson = handed.lessons[0]!;
 const exported = (await exportLessons([lesson], 'en', 'md')).text;
 const pages = [handoutPage([lesson], 'en'), (await exportLessons([lesson], 'en', 'html')).text, marked.parse(exported)];

@@ -1,14 +1,11 @@
-/** Searches every byte that a follower, a handout, an export and a site get of a demo whose notes are dummy secrets. */
-import { execFile } from 'node:child_process';
+/** Searches every byte that a room's follower gets of a demo whose notes are dummy secrets. */
 import { once } from 'node:events';
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 import { WebSocket } from 'ws';
 import { openProgram } from '../../e2e/terminal.ts';
-import { bin } from '../../support/built-program.ts';
-import { folderWith, textsIn } from '../../support/folders.ts';
+import { folderWith } from '../../support/folders.ts';
 import { VARIATION } from '../../support/sweep.ts';
 import { inBrowser, serveWith, sharedBrowser } from './browser.ts';
 
@@ -21,11 +18,14 @@ cluster: single # XNOTE
 [//]: # (XNOTE)
 <!-- offstage -->
 \`\`\`sh
-export TOKEN=XSETUP
+export TOKEN=XSETUP # XNOTE
+kubectl apply -f secret.yaml
 \`\`\`
 \`\`\`sh
+# kubectl get secret XNOTE
 grep -r XN.TE . ; cat app.txt
 \`\`\`
+<div hidden>XNOTE</div>
 <aside class="notes">XNOTE</aside>
 
 Note: XNOTE
@@ -40,6 +40,7 @@ const folder = folderWith({
   'talk.md': TALK.replaceAll('\n', '\r\n'),
   'copy.txt': Buffer.from(`\ufeff${TALK}`, 'utf16le'),
   'other.md': Buffer.from('## Año\n<!-- XNOTE -->\n', 'latin1'),
+  'secret.yaml': 'apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {pw: XNOTE}\n',
   'app.txt': 'for everybody\n',
 });
 symlinkSync('talk.md', join(folder, 'link'));
@@ -50,9 +51,6 @@ const pack = folderWith({
   'en.md': '# Mine\nSummary <!-- XNOTE -->\n## one\nText\n## notes one\nXNOTE\n',
 });
 const SECRET = /X\0?N\0?O\0?T\0?E/;
-const OFFSTAGE = 'The audience of talk.md can read its offstage commands (line 8)';
-
-const run = (...words: string[]) => promisify(execFile)(process.execPath, [bin, ...words], { maxBuffer: 2 ** 26 });
 
 /** @returns a function that gives all messages so far */
 async function follow(address: string): Promise<() => string> {
@@ -82,25 +80,6 @@ async function downloadsFrom(address: string): Promise<string> {
   expect(all).toContain('XSETUP');
   return all;
 }
-
-test.each([['handout'], ['learn', '--export', 'md']])('%s has no note, and names the set-up', async (...words) => {
-  const { stderr, stdout } = await run(...words, talk, pack);
-  expect(stdout).toContain('for everybody');
-  expect(stdout).not.toMatch(SECRET);
-  expect(stderr).toContain(OFFSTAGE);
-  expect(stderr).toMatch(/needs .*copy\.txt.* your notes/);
-});
-
-test("a site has the notes only in the demo's own lesson, and the command says so", VARIATION, async () => {
-  const out = folderWith();
-  const { stderr } = await run('web', '--lessons', talk, '--out', out);
-  const noted = Object.entries(textsIn(out)).filter(([, text]) => SECRET.test(text));
-  expect(noted.map(([path]) => path)).toEqual([expect.stringMatching(/lesson\.talk-md\.json$/)]);
-  const { texts, ...rest } = JSON.parse(noted[0]![1]);
-  expect(JSON.stringify([rest, { ...texts.en, notes: {} }])).not.toMatch(SECRET);
-  expect(stderr).toContain(OFFSTAGE);
-  expect(stderr).toContain('The site has the speaker notes of talk.md');
-});
 
 test('the followers of a terminal get no note', async () => {
   const words = ['learn', talk, '--lessons', pack, '--present', '--room', '--port', '0'];

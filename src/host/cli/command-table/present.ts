@@ -1,6 +1,6 @@
 /** The commands that support a talk, which `learn --present` begins. */
 import type { ListedCommand } from '../command.ts';
-import { demoCluster, demoFiles, language, lessonFolders } from './shared-flags.ts';
+import { demoCluster, demoFiles, demoSecrets, language, lessonFolders } from './shared-flags.ts';
 
 export const presentCommands: readonly ListedCommand[] = [
   {
@@ -40,6 +40,7 @@ export const presentCommands: readonly ListedCommand[] = [
       lessonFolders,
       demoFiles,
       demoCluster,
+      demoSecrets,
     ],
     operandLimit: Number.POSITIVE_INFINITY,
     example: 'k8s-descompuesto handout press-enter etcd-quorum > talk.html',

@@ -44,6 +44,10 @@ export const demoCluster: Flag = {
   about:
     'the cluster of a demo, instead of that of its front matter: a name, such as lab for volumes, load balancers, Ingresses, network policies and metrics, or a cluster file',
 };
+export const demoSecrets: Flag = {
+  ...withSecrets,
+  about: "give the audience the values of the Secrets in a demo's files, instead of placeholders",
+};
 export const ownProgram: readonly Flag[] = [
   {
     name: 'run',

@@ -1,6 +1,6 @@
 /** The commands for the author of a lesson. */
 import type { ListedCommand } from '../command.ts';
-import { demoCluster, demoFiles, incidentKind, json, language, lessonFolders } from './shared-flags.ts';
+import { demoCluster, demoFiles, incidentKind, json, language, lessonFolders, withSecrets } from './shared-flags.ts';
 
 export const writeCommands: readonly ListedCommand[] = [
   {
@@ -44,6 +44,7 @@ export const writeCommands: readonly ListedCommand[] = [
       lessonFolders,
       demoFiles,
       demoCluster,
+      { ...withSecrets, about: 'quote errors and logs, even if they may have the values of private files or Secrets' },
     ],
     operandLimit: Number.POSITIVE_INFINITY,
     example: 'k8s-descompuesto verify first-look --seeds 5',

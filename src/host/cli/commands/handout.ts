@@ -39,7 +39,7 @@ export const runHandout = withPlainOutput(async (parsed, context) => {
   checkDemoCluster(parsed, chosen, context);
   const withFolder = withGivenDemoFolder(context, chosen);
   const handed = chosen.some(({ isFromPack }) => isFromPack)
-    ? await (await import('../hand-out.ts')).handOut(chosen, language, withFolder)
+    ? await (await import('../hand-out.ts')).handOut(chosen, parsed, language, withFolder)
     : undefined;
   stdout.write(handoutPage(handed?.lessons ?? chosen, language, site));
   return exitStatus.good;

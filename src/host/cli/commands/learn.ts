@@ -115,7 +115,7 @@ export const runLearn = withPlainOutput(async (typed, givenContext) => {
     );
   if (format === 'html' || format === 'md') {
     const { exportLessons } = await import('../export/export.ts');
-    const handed = await (await import('../hand-out.ts')).handOut(chosen, settled.language, context);
+    const handed = await (await import('../hand-out.ts')).handOut(chosen, parsed, settled.language, context);
     const { text, isSolved } = await exportLessons(handed.lessons, settled.language, format, link);
     context.stdout.write(text);
     return isSolved
@@ -133,7 +133,7 @@ export const runLearn = withPlainOutput(async (typed, givenContext) => {
   const all = lessonFolders.length > 0 ? lessons() : undefined;
   const handed =
     isServed && all?.some(({ isFromPack }) => isFromPack)
-      ? await (await import('../hand-out.ts')).handOutTalk(all, parsed.switches.has('room'), language, context)
+      ? await (await import('../hand-out.ts')).handOutTalk(all, parsed, language, context)
       : undefined;
   const handedOf = (id: string) => handed?.lessons.find((each) => each.id === id);
   const presented = chosen.map((lesson) => handedOf(lesson.id) ?? lesson);

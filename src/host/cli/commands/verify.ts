@@ -161,9 +161,10 @@ function lessonsToProve(
   if (inPacks.some(({ skills }) => skills.length > 0)) complaints.push(...unknownSkills(inPacks, loadSkills(files)));
   // A short version is not among `lessons`; the laws are checked in the whole one.
   const withLaws = (lesson: WrittenLesson) => !lesson.isFromPack && lessons.includes(lesson);
+  const showsSecrets = parsed.switches.has('with-secrets');
   const trialsFor = (subject: WrittenLesson | TaskTemplate): Subject['trials'] => {
     if (!('world' in subject)) return taskTrialsOf(subject, seeds);
-    const rehearsal = inPacks.includes(subject) && !subject.project ? [{ rehearsed: subject }] : [];
+    const rehearsal = inPacks.includes(subject) && !subject.project ? [{ rehearsed: subject, showsSecrets }] : [];
     return subject.demo ? rehearsal : [...trialsOf(subject, seeds, withLaws(subject)), ...rehearsal];
   };
   if (parsed.values.has('seeds') && chosen.some((subject) => 'world' in subject && subject.demo))

@@ -21,6 +21,7 @@ import { type CommandContext, type CommandRun, complain, exitStatus } from '../c
 import { checkDemoCluster } from '../demo-flags.ts';
 import { withGivenDemoFolder } from '../demo-folders.ts';
 import { explanationOf } from '../export/explanation.ts';
+import type { Parsed } from '../flags.ts';
 import { lessonRootsOf } from '../lesson-roots.ts';
 import { listeningFrom } from '../listening.ts';
 import { noSuchLesson } from '../no-such-lesson.ts';
@@ -69,7 +70,7 @@ export const runWeb: CommandRun = async (parsed, context) => {
     (lesson === undefined || demos.some(({ id }) => id === lesson));
   const published = await withPackedDemos(
     isOnlyDemos ? demos : lessons(),
-    values.get('lang'),
+    parsed,
     withGivenDemoFolder(context, lessons()),
   );
   const site = await createSite(files, {
@@ -85,10 +86,10 @@ export const runWeb: CommandRun = async (parsed, context) => {
 
   const { ended } = waitForEnd(false);
   // One core stays free for the browser.
-  const snapshots = createSiteSnapshots(lessons(), Math.max(1, threadCount() - 1));
+  const snapshots = createSiteSnapshots(published, Math.max(1, threadCount() - 1));
   const served = await servePage(site, listening, snapshots);
   if (typeof served === 'string') return complain(context, served, exitStatus.failed);
-  for (const first of lessons().filter(({ id }) => id === lesson)) void snapshots.get(snapshotPath(first));
+  for (const first of published.filter(({ id }) => id === lesson)) void snapshots.get(snapshotPath(first));
   const isMoved = listening.port === undefined && !served.address.endsWith(`:${usualPort}/`);
   const lines = [
     `The tutor is at ${served.address}`,
@@ -108,12 +109,12 @@ export const runWeb: CommandRun = async (parsed, context) => {
 
 async function withPackedDemos(
   lessons: readonly WrittenLesson[],
-  asked: string | undefined,
+  parsed: Parsed,
   context: CommandContext,
 ): Promise<readonly WrittenLesson[]> {
   if (!lessons.some(({ isFromPack }) => isFromPack)) return lessons;
-  const language = decideLanguage(asked, context.environment) ?? 'en';
-  return (await import('../hand-out.ts')).handOutSite(lessons, language, context);
+  const language = decideLanguage(parsed.values.get('lang'), context.environment) ?? 'en';
+  return (await import('../hand-out.ts')).handOutSite(lessons, parsed, language, context);
 }
 
 const threadCount = () => Math.min(MAX_THREADS, availableParallelism());

@@ -11,7 +11,11 @@ import type { LoggedInput } from '../../../sim/cluster/world.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';
 import { LANGUAGES, type Language } from '../../../sim/lib/language.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
+import { privateFilesUsedIn } from '../../demo/pack-demo.ts';
+import { SecretWatch } from '../../demo/secret-values.ts';
 import { blocksIn } from '../../format/demo/code-blocks.ts';
+import { folderOfDemo } from '../../format/demo/demo-folder.ts';
+import { textOfDemo } from '../../format/demo/demo-text.ts';
 import { loadImages } from '../../format/demo/images/load-images.ts';
 import { looksLikeCommands } from '../../format/demo/shell-text.ts';
 import type { WrittenLesson } from '../../format/lesson/lesson.ts';
@@ -28,6 +32,7 @@ import { notesOnBlockFiles } from './block-file-notes.ts';
 import { onePerCause } from './causes.ts';
 import { errorIn, problemOf } from './command-problems.ts';
 import { CommandWatch } from './command-watch.ts';
+import { MASK, noteOnPrivateFiles, withMaskedValues, withoutQuotes } from './discretion.ts';
 import { IdleWatch } from './idle-watch.ts';
 import { PictureWatch } from './picture-watch.ts';
 import { type Place, Places, type Warning } from './places.ts';
@@ -37,6 +42,8 @@ import { inBoth } from './words.ts';
 
 export interface RehearsalTrial {
   readonly rehearsed: WrittenLesson;
+  /** Its warnings may quote the values of private files and of Secrets. */
+  readonly showsSecrets?: boolean;
 }
 
 export interface Rehearsal {
@@ -54,12 +61,13 @@ const LOOK_SECONDS = 5;
 
 /** @returns only the checks that fail: the cluster does not start, or the simulator has a bug */
 export async function rehearse(
-  { rehearsed: lesson }: RehearsalTrial,
+  trial: RehearsalTrial,
   files: Files,
 ): Promise<{ readonly checks: readonly Check[]; readonly rehearsal: Rehearsal }> {
+  const lesson = trial.rehearsed;
   const [english, spanish] = LANGUAGES.map((language) => JSON.stringify(linesOf(lesson, language)));
-  const first = await playOnce(lesson, 'en', files);
-  const second = english === spanish ? undefined : await playOnce(lesson, 'es', files);
+  const first = await playOnce(trial, 'en', files);
+  const second = english === spanish ? undefined : await playOnce(trial, 'es', files);
   const all = [
     ...first.warnings,
     ...(second?.warnings ?? []),
@@ -83,7 +91,7 @@ function linesOf(lesson: WrittenLesson, language: Language): string[][] {
   ]);
 }
 
-async function playOnce(lesson: WrittenLesson, language: Language, files: Files) {
+async function playOnce({ rehearsed: lesson, showsSecrets }: RehearsalTrial, language: Language, files: Files) {
   const places = new Places(lesson, language, files);
   const warnings: Warning[] = [];
   const onBreak = (script: string, result: ScriptResult) => warnings.push(...failedBreak(script, result, places));
@@ -101,6 +109,10 @@ async function playOnce(lesson: WrittenLesson, language: Language, files: Files)
   // A pack may begin with an object that nothing acts on, and its goals tell whether that matters.
   const idle = lesson.demo && new IdleWatch(world);
   const judged = new CommandWatch(world, pods, idle, Object.values(lesson.demo?.outputs ?? {}).flat());
+  const secrets = new SecretWatch(world);
+  const privateFiles = () => (showsSecrets ? [] : privateFilesUsedIn(shell));
+  /** The places of the commands since the first one that has used a private file. */
+  const sincePrivate: Place[] = [];
   let commands = 0;
   let inputs = world.inputCount;
   let lastChange: Place | undefined;
@@ -109,6 +121,7 @@ async function playOnce(lesson: WrittenLesson, language: Language, files: Files)
     idle?.look(lastChange);
     pictures.look();
     running.look();
+    if (!showsSecrets) secrets.look();
   };
   for (const [step, lines] of linesOf(lesson, language).entries()) {
     const typed: string[] = [];
@@ -117,6 +130,7 @@ async function playOnce(lesson: WrittenLesson, language: Language, files: Files)
       typed.push(command.line);
       running.typed(command.line, place);
       commands++;
+      if (place && privateFiles().length > 0) sincePrivate.push(place);
       const own = world.inputsSince(inputs);
       if (own.some(isUndoable)) lastChange = place ?? places.search(places.mainFile, command.line);
       inputs = world.inputCount;
@@ -138,10 +152,32 @@ async function playOnce(lesson: WrittenLesson, language: Language, files: Files)
   }
   await shell.second()?.endAll();
   const { pastes } = judged;
-  const found = [...(idle?.warnings(pastes) ?? []), ...pods.warnings(pastes), ...judged.warnings()];
-  warnings.push(...onePerCause(found), ...running.warnings(), ...pictures.warnings(places));
-  warnings.push(...notesOnBlockFiles(lesson, shell));
-  return { commands, warnings, failed: crashCheck(world.crashes) };
+  const hasPrivate = privateFiles().length > 0;
+  const isPublic = hasPrivate ? await publicWordsOf(lesson, files) : () => true;
+  const unquoted = (warning: Warning) => (hasPrivate ? withoutQuotes(warning, isPublic) : warning);
+  const isSincePrivate = (warning: Warning) => sincePrivate.some(({ line }) => line === warning.line);
+  const ofObjects = [...(idle?.warnings(pastes) ?? []), ...pods.warnings(pastes)];
+  const ofCommands = judged.warnings();
+  if (hasPrivate && (ofObjects.length > 0 || ofCommands.some(isSincePrivate)))
+    warnings.push(noteOnPrivateFiles(sincePrivate[0] ?? { file: places.mainFile, line: 0 }, privateFiles()));
+  const found = [
+    ...ofObjects.map(unquoted),
+    ...ofCommands.map((each) => (isSincePrivate(each) ? unquoted(each) : each)),
+  ];
+  warnings.push(
+    ...[...onePerCause(found), ...running.warnings()].map((each) => withMaskedValues(each, secrets.values)),
+  );
+  warnings.push(...pictures.warnings(places), ...notesOnBlockFiles(lesson, shell));
+  const crashes = world.crashes.map((crash) => (hasPrivate ? { ...crash, process: MASK, error: MASK } : crash));
+  return { commands, warnings, failed: crashCheck(crashes) };
+}
+
+/** @returns whether the demo, or an ordinary file of its folder, has a word */
+async function publicWordsOf(lesson: WrittenLesson, files: Files): Promise<(word: string) => boolean> {
+  const content = (await folderOfDemo(lesson, files)).read();
+  const ordinary = 'files' in content ? [...content.files.values()].filter(({ isPrivate }) => !isPrivate) : [];
+  const texts = [textOfDemo(lesson), ...ordinary.map(({ text }) => text)];
+  return (word) => texts.some((text) => text.includes(word));
 }
 
 function cutsPower({ input }: LoggedInput): boolean {

@@ -32,6 +32,18 @@ const english = {
   atLine: (subject: string, line: number) => `${subject} (line ${line})`,
   moreAtLines: (lines: readonly number[]) => `and more in ${plural(lines.length, 'line')} ${lines.join(', ')}`,
 
+  quotesNothing: (files: string) =>
+    `private files are used from here on (${files}), so no later error or log is quoted; --with-secrets quotes them`,
+  thisStep: 'this step',
+  unquoted: {
+    fails: (subject: string) => `${subject} fails`,
+    endless: (subject: string) => `${subject} does not end by itself`,
+    limit: (subject: string) => `${subject} meets a simulator limit`,
+    pods: (subject: string) => `${subject} does not start, or does not keep running`,
+    idle: (subject: string) => `${subject} has no effect in this cluster`,
+    pasted: (subject: string) => `the pasted output does not come (${subject})`,
+  },
+
   podOf: (workload: string) => `a pod of ${workload}`,
   podFails: 'fails',
   podStops: 'does not keep running',
@@ -78,6 +90,18 @@ const spanish: typeof english = {
   probablyAffected: 'Probablemente también afecta a',
   atLine: (subject, line) => `${subject} (línea ${line})`,
   moreAtLines: (lines) => `y más en ${plural(lines.length, 'la línea', 'las líneas')} ${lines.join(', ')}`,
+
+  quotesNothing: (files) =>
+    `aquí se usan archivos privados (${files}), así que no se cita ningún error ni log posterior; --with-secrets los cita`,
+  thisStep: 'este paso',
+  unquoted: {
+    fails: (subject) => `${subject} falla`,
+    endless: (subject) => `${subject} no termina por sí solo`,
+    limit: (subject) => `${subject} llega a un límite del simulador`,
+    pods: (subject) => `${subject} no arranca, o no se mantiene en marcha`,
+    idle: (subject) => `${subject} no tiene efecto en este clúster`,
+    pasted: (subject) => `la salida pegada no aparece (${subject})`,
+  },
 
   podOf: (workload) => `un pod de ${workload}`,
   podFails: 'falla',

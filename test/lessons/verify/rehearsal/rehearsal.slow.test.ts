@@ -164,20 +164,20 @@ test(
 
 test('a warning quotes the error of a command, and never its output', VARIATION, async () => {
   const commands = [
-    'cat missing.txt .env',
-    'cat .env; false',
-    'cat .env missing.txt 2>&1',
-    'cat .env',
-    'tail -f .env',
+    'cat missing.txt a.env',
+    'cat a.env; false',
+    'cat a.env missing.txt 2>&1',
+    'cat a.env',
+    'tail -f a.env',
     '(set -x; . ./set.env; false)',
     'nosuch 2>&1 | cat',
   ];
   const talk = ['---', 'cluster: single', '---', '```sh', ...commands.map((line) => `$ ${line}`), '```'].join('\n');
-  const files = { 'a.md': talk, '.env': 'error: SECRET\nsh: SECRET: not found.\n', 'set.env': 'TOKEN=SECRET\n' };
+  const files = { 'a.md': talk, 'a.env': 'error: SECRET\nsh: SECRET: not found.\n', 'set.env': 'TOKEN=SECRET\n' };
   expect(await rehearsalOf(files, 'a.md')).toEqual([
-    'a.md:5: `cat missing.txt .env` fails with status 1: cat: missing.txt: No such file or directory',
-    'a.md:6: `cat .env; false` fails with status 1, and writes nothing to standard error',
-    'a.md:7: `cat .env missing.txt 2>&1` fails with status 1, and writes nothing to standard error',
+    'a.md:5: `cat missing.txt a.env` fails with status 1: cat: missing.txt: No such file or directory',
+    'a.md:6: `cat a.env; false` fails with status 1, and writes nothing to standard error',
+    'a.md:7: `cat a.env missing.txt 2>&1` fails with status 1, and writes nothing to standard error',
     'a.md:10: `(set -x; . ./set.env; false)` fails with status 1, and writes nothing to standard error',
     expect.stringMatching(/^a.md:11: a part of `nosuch 2>&1 \| cat` fails.*: command not found$/),
     'a.md: 7 commands ran, 5 warnings',

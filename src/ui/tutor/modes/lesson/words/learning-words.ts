@@ -95,6 +95,11 @@ const english = {
     atSteps: (list: string, count: number) => `${count === 1 ? 'step' : 'steps'} ${list}`,
     notesInSite: (demo: string) =>
       `The site has the speaker notes of ${demo}, for its notes window; every visitor can read them.`,
+    notesLeftOut: (demo: string) =>
+      `The site has no speaker notes of ${demo}; --with-notes gives them to every visitor.`,
+    notesNeedRoom: 'Others can open this address, so it has no speaker notes. With --room, your own link has them.',
+    masked: (demo: string, names: string) =>
+      `The audience of ${demo} gets ${names} without the values of Secrets; --with-secrets keeps them.`,
     notResumed: 'The interrupted talk holds files that the room must not get, so this one starts at its beginning.',
   },
   standing: { new: 'new', started: 'started', solved: 'solved', placed: 'you know this' },
@@ -196,6 +201,11 @@ const spanish: LearningWords = {
     atSteps: (list, count) => `${count === 1 ? 'paso' : 'pasos'} ${list}`,
     notesInSite: (demo) =>
       `El sitio tiene las notas de ${demo}, para su ventana de notas; cualquier visitante puede leerlas.`,
+    notesLeftOut: (demo) => `El sitio no tiene las notas de ${demo}; --with-notes se las da a cualquier visitante.`,
+    notesNeedRoom:
+      'Otras personas pueden abrir esta dirección, así que no tiene notas. Con --room, tu propio enlace sí las tiene.',
+    masked: (demo, names) =>
+      `El público de ${demo} recibe ${names} sin los valores de los Secrets; --with-secrets los conserva.`,
     notResumed:
       'La charla interrumpida tiene archivos que la sala no debe recibir, así que esta empieza desde el principio.',
   },
