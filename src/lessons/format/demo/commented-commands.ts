@@ -8,6 +8,8 @@ import { splitShellComments } from './shell-comments.ts';
 const COMMENT_SIGN = /^\s*#+[\s#]*(?:\$ +)?/;
 /** Authors comment out many lines by giving them to `:`, which does nothing. */
 const IGNORED_TEXT = /^[ \t]*(?:: +'[^']*'|:? *<<-? *['"\\]?(\w+)['"]?\n[\s\S]*?^\t*\1)$/gm;
+/** What may stand before the program: sudo with its flags, a test, or the bracket of a subshell. */
+const PREFIX = /^(?:sudo +(?:-[ug] \S+ +|-\w+ +)*|\[\[? [^\]]*\]\]? *(?:&&|\|\|) *|\( *(?=cd ))/;
 const QUOTED = /"[^"]*"|(?<!\p{L})'[^']*'|`[^`]*`/gu;
 /** Sentences have these words, in English or in Spanish, and commands hardly do. */
 const SMALL_WORD =
@@ -16,12 +18,10 @@ const SMALL_WORD =
 const SHELL_SIGN = /\s(?:--?[a-zA-Z]|[|>]|&&|<<|["'])|\w=\S|\$[\w({]|:\/\/|\s\\$/;
 /** An assignment, a loop, a condition, a function, a program's path, or the flag of a longer command. */
 const SHELL_SYNTAX =
-  /^(?:(?:export +)?[A-Za-z_]\w*=\S|(?:for|while|until|if) .*; *(?:do|then)\b|for \w+ in |(?:if|while) \[|[\w-]+ *\(\) *\{|[.~]{1,2}\/\S|\/\S+ +-|--[a-z][\w-]*(?:=\S| \S+(?: \\)?$)|-[a-zA-Z] \S+(?: \\)?$|(?:pei?|p) ["'])/;
+  /^(?:(?:export +)?[A-Za-z_]\w*=\S|(?:for|while|until|if) .*; *(?:do|then)\b|for \w+ in |(?:if|while) \[|[\w-]+ *\(\) *\{|[.~]{1,2}\/\S|\/\S+ +-|--[a-z][\w-]*(?:=\S| \S+(?: \\)?$)|-[a-zA-Z] \S+(?: \\)?$|(?:pei?|p) ["']|"?\$\{?[A-Z_]+\}?"? [a-z]+ )/;
 /** `watch pods` and `install nginx` are as likely to be sentences. */
 const ALSO_VERB =
   /^(?:at|clear|cloud|code|command|complete|cut|edit|enable|expand|explain|export|file|find|go|help|host|install|join|kill|link|local|login|look|make|more|mount|node|open|paste|patch|read|reset|return|route|script|service|set|share|sort|source|split|sync|test|time|trace|type|view|wait|watch|which|who|why)$/;
-/** A sentence that begins with the name of a program goes on within so many words. */
-const FIRST_WORDS = 2;
 const MAX_COMMAND_LINES = 200;
 
 /** @returns the indexes of the lines that are commands behind a `#`, with all lines of a longer one */
@@ -55,16 +55,17 @@ export function withoutCommentedCommands(written: string): string {
 }
 
 function isCommand(text: string): boolean {
-  const line = text.replace(/^sudo +/, '').replace(/\s+# .*/, '');
+  const line = text.replace(PREFIX, '').replace(/\s+# .*/, '');
   const [name = '', ...others] = line.replace(QUOTED, '""').trim().split(/\s+/);
-  if (SHELL_SYNTAX.test(line)) return /[=;$\\]/.test(line) || !hasSmallWord(others.slice(name === 'for' ? 2 : 0));
+  if (SHELL_SYNTAX.test(line)) return /[=;\\]/.test(line) || !hasSmallWord(others.slice(name === 'for' ? 2 : 0));
   if (others.length === 0 || !/^[a-z][\w./-]*$/.test(name)) return false;
   const isProgram = isKnownCommand(name) && !ALSO_VERB.test(name);
   if (SHELL_SIGN.test(line.replace(/`[^`]*`/g, '')))
     return isProgram
-      ? !hasSmallWord(others.slice(0, FIRST_WORDS)) || /\w=\S/.test(line)
+      ? !hasSmallWord(others.slice(0, 1)) || /\w=\S|&&/.test(line)
       : !hasSmallWord(others) && (isKnownCommand(name) || /\s--?[a-zA-Z]|\w=\S/.test(line));
-  if (hasSmallWord(others) || /[,.:!?]$/.test(line)) return false;
+  // The name of an object may be such a word, but no sentence ends with one.
+  if (hasSmallWord(others.slice(0, -1)) || /[,.:!?]$/.test(line)) return false;
   return isProgram || (isKnownCommand(name) && /[\d./]|^\S+ (?:kubectl|k) /.test(line));
 }
 
