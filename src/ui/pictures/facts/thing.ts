@@ -259,3 +259,6 @@ export function isTrouble({ health }: Pick<State, 'health'>): boolean {
 export function isFault({ health }: Pick<State, 'health'>): boolean {
   return health === 'broken' || health === 'warning';
 }
+
+/** Stands for a value that is never drawn, whatever its length. */
+export const mask = '••••';

@@ -20,9 +20,6 @@ export function signOfNote({ health, moment }: Note): string {
   return moment === 'fact' || moment === 'beat' ? '' : glyphs[health];
 }
 
-/** Stands for a value that is never drawn, whatever its length. */
-export const mask = '••••';
-
 /** `…control-plane` for the key `node-role.kubernetes.io/control-plane`. */
 export function withoutPrefix(key: string): string {
   return key.replace(/^[^/=]*\//, '…');

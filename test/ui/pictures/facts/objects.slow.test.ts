@@ -140,8 +140,8 @@ test('a copy of a Secret’s value is not drawn, wherever the user has put it', 
     `kubectl get deployment web -o yaml | sed 's/: tea/: espresso/; t; s/: espresso/: tea/' > web.yaml`,
   );
   await type(`kubectl exec app -- sh -c 'echo espresso > /tmp/key'`);
-  expect(line('configmap/default/plain')).toBe('plain; DEBUG=true; URL');
-  expect(inPod('app', 'file')).toEqual(['/tmp/key']);
+  expect(line('configmap/default/plain')).toBe('plain; DEBUG=true; URL=••••');
+  expect(inPod('app', 'file')).toEqual(['/tmp/key=••••']);
   expect(line('file/web.yaml')).toContain('A=tea');
   expect(JSON.stringify([pods(), things(['file/web.yaml'])])).not.toContain('espresso');
 });

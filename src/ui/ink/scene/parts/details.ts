@@ -1,8 +1,8 @@
 /** A detail of a thing in one row: a label, a value, a probe, a gauge. */
 import { objectWordsIn } from '../../../pictures/facts/objects/words.ts';
-import { type Detail, isTrouble, type Thing } from '../../../pictures/facts/thing.ts';
+import { type Detail, isTrouble, mask, type Thing } from '../../../pictures/facts/thing.ts';
 import { detailsAt } from '../../../pictures/scene/levels.ts';
-import { mask, withoutPrefix } from '../../../pictures/scene/signs.ts';
+import { withoutPrefix } from '../../../pictures/scene/signs.ts';
 import { glyphs } from '../../../words/health.ts';
 import { type Brush, stateStyles } from './look.ts';
 import { firstThatFits, isEmpty, type Phrase, padded, separated, span } from './phrase.ts';

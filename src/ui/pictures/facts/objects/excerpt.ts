@@ -2,7 +2,7 @@
 import type { World } from '../../../../sim/cluster/world.ts';
 import { cells, neutraliseLine, splitAt } from '../../../words/line.ts';
 import { withoutSecret } from '../secrets.ts';
-import type { Detail } from '../thing.ts';
+import { type Detail, mask } from '../thing.ts';
 import type { ObjectWords } from './words.ts';
 
 const longestCells = 32;
@@ -16,9 +16,10 @@ export function excerptOf(text: string): string {
   return first === start && cells(line) <= longestCells ? line : `${splitAt(line, longestCells - 1)[0]}…`;
 }
 
-/** For a value that a user has written. @returns nothing if its beginning has the value of a Secret */
+/** For a value that a user has written. @returns the mask if its beginning has the value of a Secret */
 export function publicExcerptOf(world: World, text: string): string {
-  return excerptOf(withoutSecret(world, text.slice(0, 20 * longestCells)));
+  const start = text.slice(0, 20 * longestCells);
+  return withoutSecret(world, start) === start ? excerptOf(start) : mask;
 }
 
 /** A long path loses its directories. */

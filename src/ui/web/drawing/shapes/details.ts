@@ -1,8 +1,8 @@
 /** The details of a thing: labels as tags, containers, files, gauges, values and rules. */
 
-import { type Detail, isTrouble, type State, type Thing } from '../../../pictures/facts/thing.ts';
+import { type Detail, isTrouble, mask, type State, type Thing } from '../../../pictures/facts/thing.ts';
 import { detailsAt } from '../../../pictures/scene/levels.ts';
-import { mask, withoutPrefix } from '../../../pictures/scene/signs.ts';
+import { withoutPrefix } from '../../../pictures/scene/signs.ts';
 import { glyphs } from '../../../words/health.ts';
 import { stateWords } from '../../frame/drawing.ts';
 import type { Context } from './context.ts';
