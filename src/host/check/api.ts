@@ -52,6 +52,11 @@ const MISSING_KINDS = [
 /** As kubectl does, refuse unknown fields. */
 const STRICT = { fieldValidation: 'Strict', fieldManager: 'kubectl' };
 
+/** JSON can spell half of a UTF-16 pair, which no URL can hold. Go reads it as U+FFFD, and the API server refuses the name. */
+function inUrl(name: string): string {
+  return encodeURIComponent(name.replace(/\p{Cs}/gu, '\uFFFD'));
+}
+
 export async function connect(world: World): Promise<Api> {
   const session = await perform(Session.open(laptopOf(world), new Flags([]), 'check'));
   const resourceOf = (object: JsonObject) =>
@@ -61,7 +66,7 @@ export async function connect(world: World): Promise<Api> {
   async function send(object: JsonObject, request: (collection: string, own: string) => HttpRequest): Promise<Applied> {
     const resource = await resourceOf(object);
     if (resource === undefined) return { refusal: unknownKind(object), warnings: [] };
-    const [namespace, name] = [namespaceOf(object), nameOf(object)].map(encodeURIComponent) as [string, string];
+    const [namespace, name] = [inUrl(namespaceOf(object)), inUrl(nameOf(object))];
     const answer = await perform(
       session.connection.request(request(pathOf(resource, namespace), pathOf(resource, namespace, name))),
     );

@@ -224,3 +224,13 @@ describe('an ordinary repository', () => {
     ]);
   });
 });
+
+it('refuses an object whose name or namespace has half of a character, and checks the others', async () => {
+  const inNamespace = json('b').replace('"name"', '"namespace":"\\udc00","name"');
+  const file = write('halves.json', [json('n\\ud800'), inNamespace, json('c')].join('\n'));
+  const { out, status } = await run('-f', file, '--cluster', 'single');
+  expect(out).toMatch(
+    /halves.json:1: refused: .*metadata.name: Invalid value[\s\S]*:2: refused[\s\S]*1 accepted, 2 refused/,
+  );
+  expect(status).toBe(1);
+});
