@@ -30,10 +30,9 @@ export function withEntries(text: string, entries: Entries, current = entries.na
   return result !== undefined && othersOf(result, name) === othersOf(text, name) ? result : undefined;
 }
 
-/** @param current  the new current context if the removed one was current; '' for none */
-export function withoutEntries(text: string, name: string, current: string): string | undefined {
-  let result = withoutItems(text, name);
-  if (currentOf(text) === name) result = result && withCurrent(result, current);
+/** The current context stays, even if it was the removed one. */
+export function withoutEntries(text: string, name: string): string | undefined {
+  const result = withoutItems(text, name);
   return result !== undefined && othersOf(result, name) === othersOf(text, name) ? result : undefined;
 }
 

@@ -1,7 +1,7 @@
 /** Writes the kubeconfig for real clients. In an existing file, only our own entries change. */
 
 import { isUtf8 } from 'node:buffer';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dump, YAMLException } from 'js-yaml';
 import { decodeCharacters } from '../../platform/decode-text.ts';
 import { explainSaveProblem, type SaveProblem } from '../../platform/save-problem.ts';
@@ -17,14 +17,18 @@ export interface Access {
   readonly ca: string;
   readonly certificate: string;
   readonly key: string;
+  /** The path of the key, for an existing kubeconfig that others may read. */
+  readonly keyFile?: string;
 }
 
 export interface WrittenKubeconfig {
   /**
-   * Removes the keys when the cluster ends. A kubeconfig that had other clusters is restored. Any other keeps the address of the closed port,
-   * because without it kubectl would connect to localhost:8080.
+   * Removes the keys when the cluster ends. A kubeconfig that had other clusters loses our entries, but its current context keeps our name, so that
+   * a command meant for the simulation fails and reaches no real cluster. Any other keeps the address of the closed port, because without it
+   * kubectl would connect to localhost:8080.
+   * @returns the context that was current before ours, if the user now has to choose one; empty if there was none
    */
-  retire(): void;
+  retire(): string | undefined;
 }
 
 /** Without credentials, kubectl would prompt for a user name and a password. */
@@ -36,7 +40,6 @@ export function writeKubeconfig(path: string, access: Access): WrittenKubeconfig
   let changed: string | undefined;
   let previous = '';
   let hadClusters = false;
-  let withoutOurs = '';
   try {
     const bytes = existsSync(path) ? readFileSync(path) : Buffer.alloc(0);
     // The file is written back, so it is not converted like others.
@@ -48,26 +51,24 @@ export function writeKubeconfig(path: string, access: Access): WrittenKubeconfig
       return `${path} is there but is no kubeconfig, so it stays as it is; name another file.`;
     previous = previousContext(old);
     hadClusters = hasOtherClusters(config);
-    withoutOurs = withoutEntries(old, ENTRY_NAME, previous) ?? old;
-    changed = withAccess(old, access, previous);
+    changed = withAccess(old, access, previous, isReadByOthers(path));
   } catch (error) {
     if (!isSystemError(error) && !(error instanceof YAMLException)) throw error;
     return `${path} is there but cannot be read as a kubeconfig, so it stays as it is: ${firstLine(error)}`;
   }
   if (changed === undefined) return `${path} cannot be changed without touching what is yours; name another file.`;
-  const written = changed;
-  const problem = save(path, written);
+  const problem = save(path, changed);
   if (problem !== undefined) return explainSaveProblem(problem);
   return {
     retire() {
       try {
         const now = readFileSync(path, 'utf8');
-        if (serverOf(now) !== access.server) return;
-        if (!hadClusters) save(path, withoutKeys(now));
-        else if (now === written) save(path, withoutOurs);
-        else save(path, withoutEntries(now, ENTRY_NAME, previous) ?? withoutKeys(now));
+        if (serverOf(now) !== access.server) return undefined;
+        save(path, (hadClusters ? withoutEntries(now, ENTRY_NAME) : undefined) ?? withoutKeys(now));
+        return hadClusters && currentOf(now) === ENTRY_NAME ? previous : undefined;
       } catch {
         // The file was deleted or is no longer writable: nothing to restore.
+        return undefined;
       }
     },
   };
@@ -78,11 +79,18 @@ export function retireKubeconfig(path: string): void {
   save(path, withoutKeys(readFileSync(path, 'utf8')));
 }
 
-function withAccess(old: string, { server, ca, certificate, key }: Access, previous: string): string | undefined {
+/** Windows has no such permissions. */
+function isReadByOthers(path: string): boolean {
+  return process.platform !== 'win32' && ((statSync(path, { throwIfNoEntry: false })?.mode ?? 0) & 0o044) !== 0;
+}
+
+function withAccess(old: string, access: Access, previous: string, isPublic: boolean): string | undefined {
+  const { server, ca, certificate, key, keyFile } = access;
   const cluster = { 'certificate-authority-data': base64(ca), server };
-  const user = { 'client-certificate-data': base64(certificate), 'client-key-data': base64(key) };
+  const ownKey = isPublic && keyFile !== undefined ? { 'client-key': keyFile } : { 'client-key-data': base64(key) };
+  const user = { 'client-certificate-data': base64(certificate), ...ownKey };
   if (!isBlank(old)) {
-    // Saved in the file, so that it can be restored even if this process is killed.
+    // Saved in the file, so that it can be named even if this process is killed.
     const extensions = [{ name: ENTRY_NAME, extension: { 'previous-context': previous } }];
     return withEntries(old, { name: ENTRY_NAME, cluster, user, context: { extensions } });
   }

@@ -1,7 +1,7 @@
 /** Serves a cluster to real clients: a port for each API server and one for their load balancer, certificates and a kubeconfig. */
 
 import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { explainSaveProblem } from '../../platform/save-problem.ts';
 import { API_PORT, hostsOf } from '../../sim/cluster/spec/hosts.ts';
 import { isRunning } from '../nodejs/is-running.ts';
@@ -45,7 +45,8 @@ export interface Served {
   /** What each port forwards to; first the address in the kubeconfig. */
   readonly endpoints: readonly Endpoint[];
   readonly etcd?: ServedEtcd | undefined;
-  close(): void;
+  /** @returns what `WrittenKubeconfig.retire` does */
+  close(): string | undefined;
 }
 
 const KUBECONFIG = 'kubeconfig';
@@ -64,8 +65,9 @@ export async function serve(options: ServeOptions): Promise<Served | string> {
     process.off('exit', close);
     live.stop();
     for (const { localPort } of localPorts) localPort.close();
-    if (typeof written === 'object') written.retire();
+    const previous = typeof written === 'object' ? written.retire() : undefined;
     removeKeys(directory);
+    return previous;
   };
   // Also removes the keys when the process ends in another way.
   process.once('exit', close);
@@ -111,6 +113,7 @@ export async function serve(options: ServeOptions): Promise<Served | string> {
     ca: authority.certificate,
     certificate,
     key,
+    keyFile: resolve(directory, 'client.key'),
   });
   if (typeof written === 'string') {
     close();

@@ -55,12 +55,11 @@ describe('our entries in the text of a kubeconfig', () => {
   ])('are removed without changing the other entries of a file %s', (_how, text) => {
     const changed = withEntries(text, ours) ?? '';
     expect(currentOf(changed)).toBe('ours');
-    const current = currentOf(text);
-    const left = withoutEntries(changed, 'ours', current) ?? '';
-    expect(left).not.toContain('ours');
-    expect(currentOf(left)).toBe(current);
+    const left = withoutEntries(changed, 'ours') ?? '';
+    expect(left.match(/ours/g)).toHaveLength(1);
+    expect(currentOf(left)).toBe('ours');
     // Once more, because empty lists may be written differently now.
-    expect(withoutEntries(withEntries(left, ours) ?? '', 'ours', current)).toBe(left);
+    expect(withoutEntries(withEntries(left, ours) ?? '', 'ours')).toBe(left);
   });
 
   it('are found after kubectl has rewritten the file', () => {
@@ -68,7 +67,7 @@ describe('our entries in the text of a kubeconfig', () => {
       .replace('clusters:\n', 'clusters:\n- cluster:\n    server: https://127.0.0.1:1\n  name: ours\n')
       .replace('users:\n', 'users:\n- name: ours\n  user:\n    token: t\n')
       .replace('"work"\nkind', 'ours\nkind');
-    expect(withoutEntries(rewritten, 'ours', 'work')).toBe(written.replace('"work"\nkind', 'work\nkind'));
+    expect(withoutEntries(rewritten, 'ours')).toBe(written.replace('"work"\nkind', 'ours\nkind'));
   });
 
   it('are not added to a text that is not a map or uses YAML aliases', () => {

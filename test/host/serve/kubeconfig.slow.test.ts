@@ -59,21 +59,24 @@ const kubectl = async (line: string) => {
 };
 
 describe('an existing kubeconfig', () => {
-  it('keeps working while the cluster is served, and is restored afterwards', async () => {
+  it('keeps working while the cluster is served, and afterwards no command falls through to the real cluster', async () => {
     writeFileSync(file, mine);
     const written = write();
     expect(readFileSync(file, 'utf8')).toContain('insecure-skip-tls-verify: yes\n');
     expect(await kubectl('config current-context')).toBe('k8s-descompuesto\n');
     expect(await kubectl('--context=work get pods')).toContain('127.0.0.1:2 was refused');
-    written.retire();
-    expect(readFileSync(file, 'utf8')).toBe(mine);
+    expect(written.retire()).toBe('work');
+    expect(readFileSync(file, 'utf8')).toBe(mine.replace('"work"', 'k8s-descompuesto'));
+    expect(await kubectl('get pods')).toContain('context was not found');
+    expect(await kubectl('--context=work get pods')).toContain('127.0.0.1:2 was refused');
   });
 
   it('keeps changes that its owner makes in the meantime', async () => {
     writeFileSync(file, mine);
     const written = write();
     await kubectl('config set-context other --cluster=work --user=me');
-    written.retire();
+    await kubectl('config use-context work');
+    expect(written.retire()).toBeUndefined();
     const left = readFileSync(file, 'utf8');
     expect(left).not.toContain('k8s-descompuesto');
     expect(left).not.toContain(secret);
@@ -81,11 +84,10 @@ describe('an existing kubeconfig', () => {
     expect(await kubectl('config get-contexts -o name')).toBe('other\nwork\n');
   });
 
-  it('gets its current context back even if the process was killed', () => {
+  it('names the earlier context even if the process was killed', () => {
     writeFileSync(file, mine);
     write();
-    write().retire();
-    expect(readFileSync(file, 'utf8')).toBe(mine.replace('"work"', 'work'));
+    expect(write().retire()).toBe('work');
   });
 
   it('stays a symbolic link, and keeps its permissions', () => {
@@ -97,6 +99,16 @@ describe('an existing kubeconfig', () => {
     expect(lstatSync(file).isSymbolicLink()).toBe(true);
     expect(readFileSync(target, 'utf8')).toContain(secret);
     expect(statSync(target).mode & 0o777).toBe(0o640);
+  });
+
+  it.each([0o644, 0o600])('has the key itself only if others cannot read it: %#', async (mode) => {
+    const keyFile = `${file}.key`;
+    writeFileSync(keyFile, access.key);
+    writeFileSync(file, mine);
+    chmodSync(file, mode);
+    writeKubeconfig(file, { ...access, keyFile });
+    expect(readFileSync(file, 'utf8').includes(secret)).toBe(mode === 0o600);
+    expect(await kubectl('get pods')).toContain('127.0.0.1:1 was refused');
   });
 
   it('stays unchanged if it is not a kubeconfig', () => {

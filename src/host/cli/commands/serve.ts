@@ -1,6 +1,7 @@
 /** `serve`: runs a cluster in real time for real kubectl, helm and client libraries. */
 
 import { join, resolve } from 'node:path';
+import { quotePath } from '../../../platform/path.ts';
 import { bootWithAddons } from '../../../shell/boot/booted-world.ts';
 import {
   afterTrial,
@@ -99,7 +100,8 @@ export const runServe: CommandRun = async (parsed, context) => {
   await ended;
   release();
   control?.close();
-  served.close();
+  const previous = served.close();
+  if (previous !== undefined) context.stderr.write(farewell(served.kubeconfig, previous));
   return exitStatus.good;
 };
 
@@ -138,6 +140,11 @@ ${setUp.join('')}Then always name the context, so that you cannot reach a real c
 ${indented(examples)}
 Ctrl-C ends it.
 `;
+}
+
+function farewell(kubeconfig: string, previous: string): string {
+  const back = `kubectl --kubeconfig ${quotePath(kubeconfig)} config use-context ${previous === '' ? 'NAME' : quotePath(previous)}`;
+  return `The cluster has ended. So that no command reaches a real cluster by mistake, kubectl fails until you choose a context:\n${indented([back])}`;
 }
 
 /** docs/FORMATS.md promises its fields. */
