@@ -130,9 +130,9 @@ function withNotice(draft: Draft, { failing, booted }: Trial, { language = 'en' 
 
 function specOf(dump: Dump, { withSecrets = false, images = {} }: CopyOptions, failed: ReadonlySet<string>): CopySpec {
   const dumped = new Set(dump.objects.keys());
+  leaveOutSecrets(dump, withSecrets);
   const base = clusterOf(dump);
   const mirrors = leaveOutControlPlane(dump, base.copy.machines);
-  leaveOutSecrets(dump, withSecrets);
   defineCustomResources(dump);
   addMissingOwners(dump);
   const { addons, dnsIp } = runSystemPods(dump, base, failed);

@@ -37,6 +37,10 @@ const NOTES = {
     en: 'Values of Secrets are left out (--with-secrets keeps them)',
     es: 'Se omitieron los valores de los Secrets (--with-secrets los conserva)',
   },
+  repeatedSecrets: {
+    en: 'Those values are also replaced where other objects repeat them',
+    es: 'Esos valores también se reemplazaron donde otros objetos los repiten',
+  },
   volumes: { en: 'Volumes are empty', es: 'Los volúmenes están vacíos' },
   webhooks: {
     en: 'Webhooks without a program are skipped (failurePolicy: Ignore)',

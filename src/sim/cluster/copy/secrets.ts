@@ -1,8 +1,9 @@
-/** Removes the values of Secrets. Their keys stay, because pods do not start without them. */
+/** Removes the values of Secrets, also from the objects that repeat them. Their keys stay, because pods do not start without them. */
 
 import type { Secret, StringMap } from '../../k8s/api/types.ts';
 import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
-import { all, type Dump, nameOf, note, put, remove } from './dump.ts';
+import { all, allObjects, type Dump, nameOf, note, put, remove } from './dump.ts';
+import { secretValuesOf, withoutSecretValues } from './repeated-secrets.ts';
 
 /** The value of every key. It is not empty, because many programs refuse an empty password. */
 export const PLACEHOLDER = 'left-out';
@@ -12,6 +13,7 @@ const PLACEHOLDERS: StringMap = { '.dockerconfigjson': '{"auths":{}}', '.dockerc
 const MAX_ANNOTATION_LENGTH = 100;
 
 export function leaveOutSecrets(dump: Dump, keepsValues: boolean): void {
+  const values = keepsValues ? undefined : secretValuesOf(dump);
   for (const secret of all<Secret>(dump, 'Secret')) {
     // Tokens of the original cluster are worthless here. The token controller issues new ones.
     const isToken = secret.type === 'kubernetes.io/service-account-token';
@@ -20,6 +22,13 @@ export function leaveOutSecrets(dump: Dump, keepsValues: boolean): void {
     // A Helm release is only its value, and helm fails on one that it cannot decode.
     if (secret.type === 'helm.sh/release.v1') remove(dump, secret);
     else put(dump, withoutValues(secret, isToken ? [] : Object.keys({ ...secret.data, ...secret.stringData })));
+  }
+  if (values === undefined || values.size === 0) return;
+  for (const object of allObjects(dump)) {
+    const bare = withoutSecretValues(object, values, PLACEHOLDER);
+    if (bare === object) continue;
+    put(dump, bare);
+    if (object.kind !== 'Event') note(dump, 'repeatedSecrets', `${object.kind} ${nameOf(object)}`);
   }
 }
 
