@@ -6,6 +6,7 @@ const root = join(import.meta.dirname, '../../src');
 
 /** Files that may write without save-file.ts, and why. */
 const OTHERS: Readonly<Record<string, string>> = {
+  'host/nodejs/hold-file.ts': 'a lock is an empty file',
   'host/outside/claim-home.ts': 'a claim is an empty file',
   'host/outside/program-home.ts': 'its files last for one start, and must not be written through a link',
   'host/nodejs/image-orders.ts': 'an order in the cache, which only one process may create',

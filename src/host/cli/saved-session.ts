@@ -30,7 +30,10 @@ export function keyFolderOf({ environment, platform }: CommandContext): KeyFolde
 
 export function openGivenSession(given: string, context: CommandContext, language: Language) {
   const keyFolder = keyFolderOf(context);
-  return withSession(given, context, language, (session, onShare) => openSession(session, { onShare, keyFolder }));
+  return withSession(given, context, language, async (session, onShare) => ({
+    ...(await openSession(session, { onShare, keyFolder })),
+    session,
+  }));
 }
 
 /** Reads and checks a session, then passes it to `use`, with a function that shows the progress of a long replay. */

@@ -1,5 +1,6 @@
 /** Reads the value of `--cluster` and of the option `cluster`: a name, a cluster file, or the dump of a real cluster. */
 
+import { createHash } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { relative } from 'node:path';
 import { copyCluster } from '../../sim/cluster/copy/copy.lazy.ts';
@@ -9,6 +10,7 @@ import { type ClusterSpec, NAMED_CLUSTERS, parseClusterSpec } from '../../sim/cl
 import { didYouMean } from '../../sim/lib/schema/did-you-mean.ts';
 import { formatSchemaError } from '../../sim/lib/schema/yaml-position.ts';
 import { readSettings } from '../../sim/lib/yaml/settings.ts';
+import { attempt } from '../nodejs/attempt.ts';
 import { objectFilesAt } from '../nodejs/object-files.ts';
 import { readText } from '../nodejs/read-text.ts';
 import { isSystemError } from '../nodejs/system-error.ts';
@@ -52,6 +54,13 @@ export function clusterTextFor(
   const settings = readSettings(content);
   const value = (settings.ok && settings.value) || {};
   return { text: typeof value === 'string' ? value : JSON.stringify(value) };
+}
+
+/** Changes when the file does. @returns undefined if it cannot be read, or only once, as a pipe */
+export function checksumOfCluster(nameOrFile: string): string | undefined {
+  const isPipe = attempt(() => statSync(nameOrFile).isFIFO()) === true;
+  const read = isPipe ? '' : contentOf(nameOrFile);
+  return typeof read === 'string' ? undefined : createHash('sha256').update(JSON.stringify(read.content)).digest('hex');
 }
 
 /** A name is its own content. @returns an error message if there is neither such a name nor such a file */

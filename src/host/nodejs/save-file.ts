@@ -50,11 +50,16 @@ export function saveFile(
     if (makesFolders) makeFolder(dirname(path), mode | ((mode & 0o444) >> 2));
     const old = statSync(path, { throwIfNoEntry: false });
     if (old !== undefined && !old.isFile()) writeFileSync(path, content);
-    else replace(old ? realpathSync(path) : linkedPath(path), content, old, mode);
+    else replace(realTarget(path), content, old, mode);
     return undefined;
   } catch (error) {
     return saveProblem(path, error);
   }
+}
+
+/** The file that saving replaces or creates, after all symbolic links. */
+export function realTarget(path: string): string {
+  return existsSync(path) ? realpathSync(path) : linkedPath(path);
 }
 
 /** @returns undefined if the folder exists now */

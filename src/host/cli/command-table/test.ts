@@ -26,7 +26,11 @@ export const testCommands: readonly ListedCommand[] = [
       cluster,
       withSecrets,
       seed,
-      { name: 'state', value: 'FILE', about: 'saved session to continue; it is saved again on exit' },
+      {
+        name: 'state',
+        value: 'FILE',
+        about: 'saved session to continue; it is saved again on exit, and a second run waits for that',
+      },
       filesFlag,
       examplesFlag,
     ],
@@ -49,7 +53,8 @@ export const testCommands: readonly ListedCommand[] = [
       {
         name: 'kubeconfig',
         value: 'PATH',
-        about: 'kubeconfig to add the cluster to (default: a new file); its entries are removed on exit',
+        about:
+          'kubeconfig to add the cluster to (default: a new file); on exit its entries are removed, and no other context becomes current',
       },
       {
         name: 'port',
