@@ -16,7 +16,7 @@ export interface SharedFile {
   readonly text: string;
   /** Its permissions, such as 0o644. */
   readonly mode: number;
-  /** It is hidden, or git ignores it. It may hold a secret, so it stays out of everything that is shared. */
+  /** It is hidden, git ignores it, or only its owner may read it. It may hold a secret, so it stays out of everything that is shared. */
   readonly isPrivate?: boolean | undefined;
   /** It is private because it holds a speaker's notes. */
   readonly hasNotes?: boolean | undefined;

@@ -11,7 +11,8 @@ export interface RecordedTerminal {
  * @returns a function to call with all terminal output; each chunk is written to disk immediately
  */
 export function createRecorder(path: string, terminal: RecordedTerminal): (output: string) => void {
-  const file = openSync(path, 'w', 0o644);
+  // The screen may show a password.
+  const file = openSync(path, 'w', 0o600);
   const startedAt = performance.now();
   const write = (line: unknown) => writeSync(file, `${JSON.stringify(line)}\n`);
   let size = sizeOf(terminal);

@@ -4,7 +4,7 @@ import { join, relative, resolve, sep } from 'node:path';
 import { isHidden, MAX_FILE_BYTES, type PublicFileReader } from '../../../platform/shared-folder.ts';
 import { attempt } from '../attempt.ts';
 import { foldersOf, gitIgnoresIn, type KnownSettings } from './git-ignore.ts';
-import { entryAt, isLeftOut } from './read-folder.ts';
+import { entryAt, isLeftOut, isOwnersOnly } from './read-folder.ts';
 
 export function openPublicFiles(folder: string): PublicFileReader {
   const root = attempt(() => realpathSync(folder)) ?? resolve(folder);
@@ -19,7 +19,8 @@ export function openPublicFiles(folder: string): PublicFileReader {
     const entry = isBehindLink ? undefined : attempt(() => entryAt(root, path));
     if (!entry) return 'link';
     if (!entry.status.isFile()) return 'missing';
-    if ([path, entry.target].some((each) => isPrivate(root, each, gitSettings))) return 'private';
+    if (isOwnersOnly(entry.status) || [path, entry.target].some((each) => isPrivate(root, each, gitSettings)))
+      return 'private';
     if (entry.status.size > MAX_FILE_BYTES) return 'large';
     return attempt(() => ({ path, base64: readFileSync(join(root, path), 'base64') })) ?? 'missing';
   };

@@ -21,6 +21,7 @@ import { forgetAnswers, gitIgnoresIn, type KnownSettings } from './git-ignore.ts
 const LEFT_OUT: ReadonlySet<string> = new Set(['.git', 'node_modules', '.kube', '.ssh', REMOVED_FOLDER]);
 /** So many of a file's first bytes tell whether it is binary. */
 const SAMPLE_BYTES = 8_000;
+const READ_BY_OTHERS = 0o044;
 
 interface Reading {
   /** Changes whenever the file does. */
@@ -45,6 +46,11 @@ export interface Entry {
 /** Such a path is neither read nor written. macOS and Windows ignore the case of a name. */
 export function isLeftOut(path: string): boolean {
   return isLaptopsOwn(path) || path.split('/').some((name) => LEFT_OUT.has(name.toLowerCase()));
+}
+
+/** Tools write keys and credentials with such a mode. It says nothing if the umask gives it to every file. */
+export function isOwnersOnly({ mode }: Stats): boolean {
+  return process.platform !== 'win32' && (mode & READ_BY_OTHERS) === 0 && (~process.umask() & READ_BY_OTHERS) !== 0;
 }
 
 export function isTooLarge(bytes: Uint8Array): boolean {
@@ -78,7 +84,10 @@ export function contentOf(
     const before = readings.get(path);
     // A file stays private, because switching to another git branch can take its pattern away.
     const wasPrivate = before?.file !== 'large' && before?.file.isPrivate === true;
-    const isPrivate = wasPrivate || [...new Set([path, target])].some((each) => isHidden(each) || isIgnored(each));
+    const isPrivate =
+      wasPrivate ||
+      isOwnersOnly(status) ||
+      [...new Set([path, target])].some((each) => isHidden(each) || isIgnored(each));
     const reading = ifReadable(path, unreadable, () => readingOf(root, entry, isPrivate, before));
     if (reading === undefined) continue;
     readings.set(path, reading);

@@ -11,7 +11,7 @@ const english = {
     outside: "it is outside the demo's folder; copy it into that folder",
     link: "a link to a folder, or one that leads out, is not followed; copy the image into the demo's folder",
     leftOut: 'folders such as .git and node_modules are never read; copy it into another folder',
-    private: 'hidden and git-ignored files are private; use a copy that is neither',
+    private: 'files that are hidden, git-ignored or readable only by you are private; use a copy that is none of these',
     large: 'the limit is 1 MiB for one image, and 16 MiB for all; use a smaller file',
     noImage: 'it is no PNG, JPEG, GIF, WebP, AVIF or SVG; convert it to one of these',
   },
@@ -27,7 +27,8 @@ const spanish: typeof english = {
     outside: 'está fuera de la carpeta de la demo; cópiala a esa carpeta',
     link: 'no se sigue un enlace a una carpeta, ni uno que lleva afuera; copia la imagen a la carpeta de la demo',
     leftOut: 'nunca se leen carpetas como .git y node_modules; cópiala a otra carpeta',
-    private: 'los archivos ocultos o ignorados por git son privados; usa una copia que no lo sea',
+    private:
+      'los archivos ocultos, ignorados por git o que solo tú puedes leer son privados; usa una copia que no lo sea',
     large: 'el límite es 1 MiB por imagen, y 16 MiB entre todas; usa un archivo más pequeño',
     noImage: 'no es PNG, JPEG, GIF, WebP, AVIF ni SVG; conviértela a uno de esos formatos',
   },

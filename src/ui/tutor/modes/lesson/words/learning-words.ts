@@ -82,7 +82,8 @@ const english = {
     images: (demo: string, names: string) => `The audience of ${demo} gets the images of its slides: ${names}.`,
     needs: (demo: string, names: string) => `${demo} needs ${names}, which the audience does not get.`,
     withheld: {
-      private: 'Hidden and git-ignored files are private; use a copy without secrets that is neither.',
+      private:
+        'Files that are hidden, git-ignored or readable only by you are private; use a copy without secrets that is none of these.',
       link: "A link to a folder, or one that leads out, is not followed; copy its files into the demo's folder.",
       outside: "Only the demo's folder is read; copy the files into it.",
       large: 'The limit is 1 MiB, and 32 KiB for a binary file; use a smaller file.',
@@ -188,7 +189,8 @@ const spanish: LearningWords = {
     images: (demo, names) => `El público de ${demo} recibe las imágenes de sus diapositivas: ${names}.`,
     needs: (demo, names) => `${demo} necesita ${names}, que el público no recibe.`,
     withheld: {
-      private: 'Los archivos ocultos o ignorados por git son privados; usa una copia sin secretos que no lo sea.',
+      private:
+        'Los archivos ocultos, ignorados por git o que solo tú puedes leer son privados; usa una copia sin secretos que no lo sea.',
       link: 'No se sigue un enlace a una carpeta, ni uno que lleva afuera; copia sus archivos a la carpeta de la demo.',
       outside: 'Solo se lee la carpeta de la demo; copia ahí los archivos.',
       large: 'El límite es 1 MiB, y 32 KiB para un archivo binario; usa un archivo más pequeño.',
