@@ -5,7 +5,11 @@ const CLONE = 'git clone --depth 1 https://github.com/kubernetes/website';
 
 const english = {
   wentBack: (seconds: number, time: string) => `Went back ${seconds} s, to ${time}`,
-  share: { question: 'Share it anyway? [y/N] ', declined: 'Nothing was shared.' },
+  share: {
+    question: 'Share it anyway? [y/N] ',
+    declined: 'Nothing was shared.',
+    refused: 'Nothing was shared. To share it anyway: share --with-secrets',
+  },
   vimrcLeftOut: (lines: string) =>
     `vi runs on your real computer, so it gets only harmless options that it knows.\nLeft out of ~/.vimrc: ${lines}`,
   savedAs: (path: string, keptAs: string) => `${path} exists already, so your text is in ${keptAs}.`,
@@ -80,7 +84,11 @@ explain SUBJECT   what replaced it, and since when; the subjects are below`,
 
 const spanish: typeof english = {
   wentBack: (seconds, time) => `Retrocediste ${seconds} s, hasta ${time}`,
-  share: { question: '¿Compartirla de todos modos? [s/N] ', declined: 'No se compartió nada.' },
+  share: {
+    question: '¿Compartirla de todos modos? [s/N] ',
+    declined: 'No se compartió nada.',
+    refused: 'No se compartió nada. Para compartirla de todos modos: share --with-secrets',
+  },
   vimrcLeftOut: (lines) =>
     `vi corre en tu equipo real, así que solo recibe opciones inocuas que conoce.\nSe omitió de ~/.vimrc: ${lines}`,
   savedAs: (path, keptAs) => `${path} ya existe, así que tu texto está en ${keptAs}.`,

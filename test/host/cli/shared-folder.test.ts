@@ -124,7 +124,7 @@ test('a shared text names the real files in it, and has no trace of the private 
   const { run, shell } = open(folder);
   expect(await run('stat -c %s .env keys/*; ls .aws; ls -laR > /dev/null')).toBe('8\n6\ncredentials\n');
   rmSync(join(folder, '.gitignore'));
-  const { stderr, stdout } = await shell.runScript('share');
+  const { stderr, stdout } = await shell.runScript('cat web.yaml > /dev/null; share');
   expect(stderr).toBe('This session contains these files of yours: web.yaml.\n');
   const session = JSON.stringify(await sessionFromText(stdout, undefined));
   expect(session).toContain('public\\n');
@@ -142,6 +142,7 @@ test.each([
   'dd if=.env of=a',
   'ln -s .env a; cat a',
   'scp .env node-1:',
+  'echo "{secretGenerator: [{name: a, envs: [.env]}]}" > kustomization.yaml; kubectl apply -k .',
   'kubectl create secret generic a --from-env-file .env',
   'sleep 2; x=$(cat .env); rewind 1s',
   "fork 'cat .env' > a",
@@ -151,14 +152,15 @@ test.each([
   expect(await open(undefined, world.fork()).run('share')).toMatch(/may contain their text: \.env\.\n$/);
 });
 
-test('after a private file was read, `share` asks a person and warns a script', async () => {
+test('after a private file was read, `share` asks a person and refuses a script', async () => {
   const { run, shell } = open(repository());
   await run('cat keys/tls.key; share');
   expect([shell.prompt(), await run('')]).toEqual(['Share it anyway? [y/N] ', 'Nothing was shared.\n']);
   await run('share');
   expect(await run('y')).toMatch(/^k8sd5\./);
   expect(await shell.runScript('share')).toMatchObject({
-    exitCode: 0,
+    exitCode: 1,
+    stdout: '',
     stderr: expect.stringContaining('text: keys/tls.key.'),
   });
 });

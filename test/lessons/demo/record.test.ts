@@ -36,6 +36,10 @@ const write = (path: string, content: string, host = 'laptop') => ({
   input: { type: 'write-file', host, path, content },
 });
 const copy = (name: string, content: string) => ({ ...write(`/root/${name}`, content), command: { line: '--files' } });
+const listed = (list: string, name: string) => ({
+  input: { type: 'append-file', host: 'laptop', path: `/etc/k8s-descompuesto/${list}-files`, content: `${name}\n` },
+  command: { line: '--files' },
+});
 const api = (method: string, path: string, body?: object, contentType?: string) => ({
   input: { type: 'request', body: { method, path, body, contentType } },
 });
@@ -187,20 +191,33 @@ describe('an editor', () => {
     expect(entries([line])).toEqual(expected);
   });
 
-  test('outside has each version written once, before the first command on the laptop that names it', () => {
+  test('outside has each version written once, before the first command on the laptop that names and reads it', () => {
     const earlier = [copy('dir/a', 'old'), copy('same', ''), copy('same', ''), copy('.env', '1'), copy('.env', '2')];
     const lines = [
       'cat same .env',
       { line: 'ls dir', prompt: 'root@cp-1:~# ' },
-      { line: 'ls dir', inputs: [{ ...copy('dir/a', 'late'), isLate: true }] },
-      'cat dir/a',
+      { line: 'tar c dir', inputs: [listed('read', 'dir/a'), { ...copy('dir/a', 'late'), isLate: true }] },
+      { line: 'cat dir/a', inputs: [listed('read', 'dir/a')] },
       'cat dir/a',
       { line: 'ls .', inputs: [copy('dir/a', 'new')] },
+      { line: 'tar c .', inputs: [listed('read', 'dir/a')] },
     ];
     const written = (text: string) => `offstage: ${fileCommand('dir/a', text)}`;
     expect(entries(lines, earlier)).toEqual([
-      ...['cat same .env', 'ls dir', written('old'), 'ls dir', written('late')],
-      ...['cat dir/a', 'cat dir/a', written('new'), 'ls .'],
+      ...['cat same .env', 'ls dir', written('old'), 'tar c dir', written('late')],
+      ...['cat dir/a', 'cat dir/a', 'ls .', written('new'), 'tar c .'],
+    ]);
+  });
+
+  test('is left out if its text may come from a private file or from a real cluster', () => {
+    const edits = ['a', 'b'].map((name) => ({ line: `vi ${name}`, inputs: [write(`/root/${name}`, 'new')] }));
+    const fill = { line: 'fill', inputs: [write('/root/a', 'A=1')] };
+    const expected = ['fill', 'leftOut: vi a', document('cat > b'), 'cat b'];
+    expect(entries([fill, ...edits], [listed('used-private', '.env')])).toEqual(expected);
+    const edit = { line: 'k edit deploy web', inputs: [api('PATCH', PATH, { a: 1 })] };
+    expect(entries([fill, ...edits, edit], [], [], { spec: { copy: {} } })).toEqual([
+      ...expected,
+      `leftOut: ${edit.line}`,
     ]);
   });
 

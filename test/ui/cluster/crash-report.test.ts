@@ -15,7 +15,7 @@ function worldWith(more: object, lists: Readonly<Record<string, string>> = {}) {
     inputs: [],
     crashes: [],
     kernel,
-    save: () => ({ seed: 7 }),
+    save: () => ({ seed: 7, inputs: [], image: { hosts: {} } }),
     ...more,
   } as never;
 }
@@ -33,12 +33,12 @@ test('the way to reproduce a bug has the last twenty inputs, unless they may quo
 
 test('a crash is reported with the saved session, or only with its seed if that cannot be saved', () => {
   const platform = memoryPlatform();
-  const crashed = worldWith({ crashes: [{ process: 'n1/etcd', at: 1_500_000, error: 'oops' }] }, { copied: 'a.yaml' });
+  const crashed = worldWith({ crashes: [{ process: 'n1/etcd', at: 1_500_000, error: 'oops' }] });
   expect(reportCrashes(worldWith({}), '/state', platform)).toBe('');
   expect(reportCrashes(crashed, '/state', platform)).toMatch(
-    /n1\/etcd failed 1\.500 s.*oops.*replay \/state\/crash-1\.json.*a\.yaml/s,
+    /n1\/etcd failed 1\.500 s.*oops.*replay \/state\/crash-1\.json/s,
   );
-  expect(platform.files.read('/state/crash-1.json')).toBe('{"seed":7}\n');
+  expect(platform.files.read('/state/crash-1.json')).toContain('{"seed":7,');
   const full = { ...platform, files: { ...platform.files, save: () => ({}) as never } };
   expect(reportCrashes(crashed, '/state', full)).toMatch(/again: seed 7\n$/);
 });

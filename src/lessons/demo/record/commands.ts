@@ -37,6 +37,7 @@ export function entriesOf({ eventsUs, lines, world }: Recording): Entry[] {
   const files = new EditedFiles(world);
   const pods = new PodVariables();
   files.noteCopies(world.inputsSince(0, commands[0]?.inputs));
+  files.noteWrites(world.inputsSince(0, commands[0]?.inputs));
   const entries: Entry[] = [];
   let lastEndUs: number | undefined;
   const waitUntil = (atUs: number) => entries.push(...waitOf(eventsUs, lastEndUs ?? atUs, atUs));

@@ -2,7 +2,13 @@
 
 import { fileNameOf } from '../../../platform/path.ts';
 import { quote } from '../../../shell/laptop/bash-text.ts';
-import { HOME, isFolderCopy, realFilesIn } from '../../../shell/laptop/home/real-files.ts';
+import {
+  filesReadIn,
+  HOME,
+  isFolderCopy,
+  realFilesIn,
+  usesPrivateFile,
+} from '../../../shell/laptop/home/real-files.ts';
 import { isOnMachine, type ShellPlace } from '../../../shell/laptop/place.ts';
 import { apiRequestOf } from '../../../shell/why/origins/changes.ts';
 import type { LoggedInput, World } from '../../../sim/cluster/world.ts';
@@ -22,8 +28,16 @@ export class EditedFiles {
   readonly #private: ReadonlySet<string>;
   /** By path, the version that the laptop has now and the demo has not written yet. */
   readonly #due = new Map<string, string>();
+  /** Those of them that no command has read. */
+  readonly #unread = new Set<string>();
+  /** The files that commands have written while the cluster had something private, as in `laptop:/root/a`. */
+  readonly #derived = new Set<string>();
+  readonly isRealCluster: boolean;
+  #hasSecrets: boolean;
 
   constructor(world: World) {
+    this.isRealCluster = world.spec.copy !== undefined;
+    this.#hasSecrets = this.isRealCluster;
     const first = new Map<string, string>();
     for (const { content, path } of copiesIn(world.inputs)) {
       if ((first.get(path) ?? content) !== content) this.#changed.add(path);
@@ -33,19 +47,37 @@ export class EditedFiles {
   }
 
   noteCopies(inputs: readonly LoggedInput[]): void {
-    for (const { content, path } of copiesIn(inputs)) if (this.#changed.has(path)) this.#due.set(path, content);
+    for (const logged of inputs) {
+      for (const { content, path } of copiesIn([logged])) {
+        if (this.#changed.has(path)) this.#due.set(path, content);
+        this.#unread.add(path);
+      }
+      for (const path of filesReadIn(logged.input)) this.#unread.delete(path);
+    }
+  }
+
+  /** Call it for commands that are no editors. An editor would save what they have written again, as if the user had typed it. */
+  noteWrites(inputs: readonly LoggedInput[]): void {
+    for (const logged of inputs) {
+      const { input } = logged;
+      this.#hasSecrets ||= usesPrivateFile(input);
+      if (this.#hasSecrets && 'path' in input && !isFolderCopy(logged))
+        this.#derived.add(`${input.host}:${input.type === 'rename-file' ? input.to : input.path}`);
+    }
   }
 
   /** The text of a private file must not get into a demo. */
   isPrivate(host: string, path: string): boolean {
-    return host === LAPTOP && this.#private.has(path);
+    return (host === LAPTOP && this.#private.has(path)) || this.#derived.has(`${host}:${path}`);
   }
 
   /** @returns the commands that write the files which this command names, by their own name or by a folder's */
-  takeFor({ line, place }: TypedLine): Entry[] {
+  takeFor({ line, place }: TypedLine, inputs: readonly LoggedInput[]): Entry[] {
+    const readNow = new Set(inputs.flatMap(({ input }) => filesReadIn(input)));
+    const isRead = (path: string) => readNow.has(path) || !this.#unread.has(path);
     const words = new Set(line.split(/[\s/='"<,;]+/));
     const isNamed = (path: string) => ['.', ...path.slice(HOME.length).split('/')].some((name) => words.has(name));
-    const named = [...this.#due].filter(([path]) => isOnMachine(place, LAPTOP) && isNamed(path));
+    const named = [...this.#due].filter(([path]) => isOnMachine(place, LAPTOP) && isNamed(path) && isRead(path));
     for (const [path] of named) this.#due.delete(path);
     return named
       .filter(([path]) => !this.isPrivate(LAPTOP, path))
@@ -58,13 +90,15 @@ export function withoutEditors(command: TypedLine, inputs: readonly LoggedInput[
   const opensEditor = (text: string) => [FILE_EDITOR, OBJECT_EDITOR, OTHER_EDITOR].some((each) => each.test(text));
   const parts = command.line.split(/ *(?:&&|;) */);
   const isChange = inputs.some(isUndoable);
-  const due = files.takeFor(command);
+  const due = files.takeFor(command, inputs);
+  if (!parts.every(opensEditor)) files.noteWrites(inputs);
   if (command.line.includes('\n') || !parts.some(opensEditor))
     return [...due, { kind: 'command', text: command.line, isChange }];
   return [
     ...due,
     ...parts.flatMap((text): Entry[] => {
       if (FILE_EDITOR.test(text)) return savedFile({ ...command, line: text }, inputs, files);
+      if (OBJECT_EDITOR.test(text) && files.isRealCluster) return [{ kind: 'leftOut', text }];
       if (OBJECT_EDITOR.test(text)) return command.end?.exitCode === 0 ? patchesIn(inputs) : [];
       if (OTHER_EDITOR.test(text)) return [{ kind: 'leftOut', text }];
       return text === '' ? [] : [{ kind: 'command', text, isChange }];

@@ -52,11 +52,16 @@ export function writeDemo(recording: Recording, words: DemoWords, start?: Record
 
 /** A saved cluster keeps its history, but not the lines that were typed. */
 function hasEarlierChanges({ lines, world }: Recording): boolean {
-  return Boolean(world.origin ?? world.forgotten) || world.inputsSince(0, lines[0]?.inputs).some(isUndoable);
+  return (
+    Boolean(world.origin ?? world.forgotten ?? world.spec.copy) ||
+    world.inputsSince(0, lines[0]?.inputs).some(isUndoable)
+  );
 }
 
 /** @returns its name, or else the fields of a cluster file */
 function clusterOf(spec: ClusterSpec): string | object {
+  // Its fields hold all objects of a real cluster.
+  if (spec.copy !== undefined) return NAMED_CLUSTERS.small.name;
   const sorted = (value: unknown) => dump({ value }, { skipInvalid: true, sortKeys: true, noRefs: true });
   const [name] = Object.entries(NAMED_CLUSTERS).find(([, named]) => sorted(named) === sorted(spec)) ?? [];
   if (name !== undefined) return name;

@@ -34,9 +34,9 @@ const HELP = {
     es: 'Devuelve el clúster entero a un momento anterior, por ejemplo: rewind 30s',
   },
   share: {
-    usage: 'share',
-    en: 'Prints this session as one line of text, which --state opens from a file.\nIt names your own files in it, and asks first if a command has used a hidden or git-ignored one.',
-    es: 'Imprime esta sesión en una línea de texto, que --state abre desde un archivo.\nNombra los archivos tuyos que contiene, y pregunta antes si se usó uno oculto o ignorado por git.',
+    usage: 'share [--with-secrets]',
+    en: 'Prints this session as one line of text, which --state opens from a file.\nOf your folder, it has only the files that commands have read.\nIt asks first if one is private, or if the cluster is a copy of a real one.\n--with-secrets answers yes; a script needs it.',
+    es: 'Imprime esta sesión en una línea de texto, que --state abre desde un archivo.\nDe tu carpeta, solo lleva los archivos que leyó algún comando.\nPregunta antes si uno es privado, o si el clúster es copia de uno real.\n--with-secrets responde que sí; un script lo necesita.',
   },
   trace: {
     usage: 'trace [-n ROWS] [TEXT] | trace packet IP PORT [tcp|udp]',

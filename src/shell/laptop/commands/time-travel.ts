@@ -3,10 +3,9 @@
 import { quote } from '../bash-text.ts';
 import { type CommandIo, fail, INTERRUPTED, type ShellCommand } from '../command.ts';
 import { createGateway } from '../gateway.ts';
-import { describeRealFiles, realFilesIn } from '../home/real-files.ts';
 import { isYes, ownWords } from '../own-words.ts';
-import { sessionWithJobs } from '../sessions/save-session.ts';
 import { sessionToText } from '../sessions/session-text.ts';
+import { describeRevealed, needsConsent, sharedSession } from '../sessions/shared-session.ts';
 import { durationMs } from './clock.ts';
 import { helpText } from './own-help.ts';
 
@@ -62,17 +61,19 @@ const fork: ShellCommand = {
 
 const share: ShellCommand = {
   name: 'share',
-  async run(_args, io) {
+  async run(args, io) {
     const language = io.memory.language();
+    if (args.some((word) => word !== '--with-secrets')) return fail(io, helpText('share', language), 2);
     const words = ownWords(language).share;
-    const files = realFilesIn(io.gateway.world, io.memory.home.used);
-    const names = describeRealFiles(files, language);
-    const asks = files.used.length > 0 && io.isInteractive;
+    const { revealed, session } = sharedSession(io.gateway.world, io.memory.home.used);
+    const names = describeRevealed(revealed, language);
+    const asks = needsConsent(revealed) && args.length === 0;
     // The long text would push the names off the screen.
     const namesLast = io.isInteractive && io.isTerminal && !asks;
     if (!namesLast) io.stderr(names);
+    if (asks && !(io.isInteractive && io.memory.enter)) return fail(io, words.refused);
     if (asks && !(await agrees(io, words.question))) return fail(io, words.declined);
-    io.stdout(`${await sessionToText(sessionWithJobs(io.gateway.world), io.memory.brotli)}\n`);
+    io.stdout(`${await sessionToText(session, io.memory.brotli)}\n`);
     if (namesLast) io.stderr(names);
     return 0;
   },

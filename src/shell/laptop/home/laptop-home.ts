@@ -8,7 +8,7 @@ import type { Gateway } from '../gateway.ts';
 import { usualMode } from '../machine/disk.ts';
 import { BlockFiles } from './block-files.ts';
 import { PrivateFiles } from './private-files.ts';
-import { addToList, HOME, injectCopy, isFolderCopy } from './real-files.ts';
+import { addToList, HOME, injectCopy, isFolderCopy, isListed, markAsUnread } from './real-files.ts';
 
 const host = 'laptop';
 
@@ -38,6 +38,8 @@ export class LaptopHome {
   hasFolder = false;
   readonly #gateway: Gateway;
   readonly #copies = new Map<string, Copy>();
+  /** The paths that commands have written since the last copy. */
+  readonly #written = new Set<string>();
   /** The private files that commands have used. A rewind shortens the world's list of them, but a variable of the shell may still hold a secret. */
   readonly used = new Set<string>();
   /** A rewind replaces it. */
@@ -86,6 +88,11 @@ export class LaptopHome {
     const name = path.slice(HOME.length);
     const file = path.startsWith(HOME) ? this.#copies.get(name)?.file : undefined;
     if (file && !file.isPrivate && this.#fileAt(path)?.text === file.text) this.read.add(name);
+  }
+
+  /** Call it when a command has replaced the text of a file on the laptop. @param path  absolute */
+  noteWritten(path: string): void {
+    if (this.hasFolder) this.#written.add(path);
   }
 
   /** Also replaces the edits on the laptop. @param line  the user's command that has changed the files, if one has */
@@ -137,7 +144,15 @@ export class LaptopHome {
     const removed = [...this.#copies.keys()].filter((name) => !files.has(name));
     const due = [...removed, ...files.keys()].filter(isDue);
     const copied = due.filter((name) => files.has(name) && !files.get(name)?.isPrivate);
+    const changed = new Set(copied.filter((name) => this.#fileAt(HOME + name)?.text !== files.get(name)?.text));
+    // A project saves a new file of a command in its folder, and gets it back from there.
+    const own = copied.filter(
+      (name) => !changed.has(name) && this.#written.has(HOME + name) && !isListed(world, 'copied', name),
+    );
+    this.#written.clear();
     addToList(this.#gateway, 'copied', copied);
+    addToList(this.#gateway, 'read', own);
+    markAsUnread(this.#gateway, [...changed]);
     addToList(this.#gateway, 'used', [...this.used]);
     for (const name of due) {
       const file = files.get(name);

@@ -2,7 +2,6 @@
 import { isHidden } from '../../../platform/shared-folder.ts';
 import type { Input, LoggedInput, World } from '../../../sim/cluster/world.ts';
 import type { Gateway } from '../gateway.ts';
-import { fileList } from './name-list.ts';
 
 export const HOME = '/root/';
 const host = 'laptop';
@@ -11,25 +10,18 @@ const COMMAND = '--files';
 /** The same for the inputs that save the blocks of a demo's text. */
 export const BLOCK_COMMAND = '--blocks';
 /** Each has a path on a line. */
-const LISTS = {
+export const LISTS = {
   /** The files that are in the world or in its history. */
   copied: '/etc/k8s-descompuesto/copied-files',
+  /** Those of them whose present text a command has read or written. */
+  read: '/etc/k8s-descompuesto/read-files',
   /** The private files that a command has read or written. */
   used: '/etc/k8s-descompuesto/used-private-files',
 };
 
-export type RealFiles = Readonly<Record<keyof typeof LISTS, readonly string[]>>;
+type List = keyof typeof LISTS;
 
-const WORDS = {
-  en: {
-    copied: (names: string) => `This session contains these files of yours: ${names}.`,
-    used: (names: string) => `Commands have used these private files, so the session may contain their text: ${names}.`,
-  },
-  es: {
-    copied: (names: string) => `Esta sesión contiene estos archivos tuyos: ${names}.`,
-    used: (names: string) => `Se usaron estos archivos privados, así que la sesión puede contener su texto: ${names}.`,
-  },
-};
+type RealFiles = Readonly<Record<'copied' | 'used', readonly string[]>>;
 
 export function injectCopy(gateway: Gateway, input: Input, line = COMMAND): void {
   gateway.forCommand({ host, line, at: gateway.world.now }).inject(input);
@@ -50,17 +42,40 @@ export function usesPrivateFile(input: Input): boolean {
   return input.type === 'append-file' && input.path === LISTS.used;
 }
 
+/** @returns the paths of the files that this input records as read */
+export function filesReadIn(input: Input): string[] {
+  return input.type === 'append-file' && input.path === LISTS.read
+    ? linesOf(input.content).map((name) => HOME + name)
+    : [];
+}
+
 /** @returns the files that the copy has changed, as in `laptop:/root/web.yaml` */
 export function copiedFilesIn(inputs: readonly LoggedInput[]): string[] {
   return inputs.filter(isGivenFile).flatMap(({ input }) => ('path' in input ? `${host}:${input.path}` : []));
 }
 
-export function addToList(gateway: Gateway, list: keyof RealFiles, names: readonly string[]): void {
+export function addToList(gateway: Gateway, list: List, names: readonly string[]): void {
   if (names.length === 0) return;
   const listed = new Set(listIn(gateway.world, list));
-  const added = names.map((name) => name.replaceAll('\n', ' ')).filter((name) => !listed.has(name));
+  const added = names.map(asLine).filter((name) => !listed.has(name));
   if (added.length > 0)
     injectCopy(gateway, { type: 'append-file', host, path: LISTS[list], content: `${added.join('\n')}\n` });
+}
+
+/** Call it when a command gets the text of a file on the laptop, or has replaced that text. Only then may the file be shared. */
+export function markAsRead(gateway: Gateway, path: string): void {
+  const name = listedName(path);
+  if (name === undefined || !isListed(gateway.world, 'copied', name) || isListed(gateway.world, 'read', name)) return;
+  injectCopy(gateway, { type: 'append-file', host, path: LISTS.read, content: `${name}\n` });
+}
+
+/** Call it before these files get a new text from the folder. */
+export function markAsUnread(gateway: Gateway, names: readonly string[]): void {
+  const changed = new Set(names.map(asLine));
+  const read = listIn(gateway.world, 'read');
+  const left = read.filter((name) => !changed.has(name));
+  const content = left.map((name) => `${name}\n`).join('');
+  if (left.length < read.length) injectCopy(gateway, { type: 'write-file', host, path: LISTS.read, content });
 }
 
 /** @param alsoUsed  the private files that the shell has used. The copy of a world that `fork` makes does not list them */
@@ -69,20 +84,38 @@ export function realFilesIn(world: World, alsoUsed: Iterable<string> = []): Real
   const logged = world.inputs
     .filter(isFolderCopy)
     .flatMap(({ input }) => (input.type === 'write-file' && input.path.startsWith(HOME) ? input.path : []))
-    .map((path) => path.slice(HOME.length));
-  const used = new Set([...listIn(world, 'used'), ...alsoUsed, ...logged.filter(isHidden)]);
+    .map((path) => asLine(path.slice(HOME.length)));
+  // The history still has this list after a command has removed its file.
+  const everUsed = world.inputs.flatMap((each) =>
+    isFolderCopy(each) && usesPrivateFile(each.input) && 'content' in each.input ? linesOf(each.input.content) : [],
+  );
+  const used = new Set([...listIn(world, 'used'), ...everUsed, ...alsoUsed, ...logged.filter(isHidden)]);
   const copied = new Set([...listIn(world, 'copied'), ...logged].filter((name) => !used.has(name)));
   return { copied: [...copied].sort(), used: [...used].sort() };
 }
 
-/** @returns a line for each list that is not empty */
-export function describeRealFiles(files: RealFiles, language: keyof typeof WORDS): string {
-  return (['copied', 'used'] as const)
-    .filter((list) => files[list].length > 0)
-    .map((list) => `${WORDS[language][list](fileList(files[list], language))}\n`)
-    .join('');
+/** @returns what the lists call a file; undefined if it is not in the home */
+export function listedName(path: string): string | undefined {
+  return path.startsWith(HOME) ? asLine(path.slice(HOME.length)) : undefined;
 }
 
-function listIn({ kernel }: World, list: keyof RealFiles): string[] {
-  return (kernel.state.hosts.get(host)?.files.get(LISTS[list])?.content ?? '').split('\n').slice(0, -1);
+export function isListed(world: World, list: List, name: string): boolean {
+  const [text, line] = [textOf(world, list), `${asLine(name)}\n`];
+  return text.startsWith(line) || text.includes(`\n${line}`);
+}
+
+export function linesOf(list: string): string[] {
+  return list.split('\n').slice(0, -1);
+}
+
+function asLine(name: string): string {
+  return name.replaceAll('\n', ' ');
+}
+
+function listIn(world: World, list: List): string[] {
+  return linesOf(textOf(world, list));
+}
+
+function textOf({ kernel }: World, list: List): string {
+  return kernel.state.hosts.get(host)?.files.get(LISTS[list])?.content ?? '';
 }

@@ -27,6 +27,7 @@ import { defaultMode } from '../../../sim/sh/files.ts';
 import type { Disk } from '../../../sim/sh/host.ts';
 import type { Gateway } from '../gateway.ts';
 import type { PrivateFiles } from '../home/private-files.ts';
+import { markAsRead } from '../home/real-files.ts';
 import { containerdOf, isDirectory, isPermanent, namesIn } from './directories.ts';
 import { parameterChange, parameterOf } from './kernel-settings.ts';
 import { commandOf } from './typed-commands.ts';
@@ -40,6 +41,7 @@ export interface MachineDisk extends Disk {
 interface UserFiles {
   readonly privateFiles: PrivateFiles;
   noteRead(path: string): void;
+  noteWritten(path: string): void;
 }
 
 /** Successive writes to one file become one input, so that `command > file` is logged as one change. */
@@ -95,7 +97,17 @@ export function createDisk(gateway: Gateway, host: string, home?: UserFiles): Ma
     if (!home) return;
     const path = real(given);
     if (privateAt(path)) home.privateFiles.noteRead(path);
-    else if (unwritten?.path !== path) home.noteRead(path);
+    else if (unwritten?.path !== path) {
+      home.noteRead(path);
+      if (machine().files.has(path)) markAsRead(gateway, path);
+    }
+  }
+
+  /** The file no longer has a text of the user's folder that no command has seen. */
+  function noteReplaced(path: string): void {
+    if (!home) return;
+    home.noteWritten(path);
+    markAsRead(gateway, path);
   }
 
   /** Leaves the mark of a removal, which a rewind takes back. */
@@ -109,7 +121,8 @@ export function createDisk(gateway: Gateway, host: string, home?: UserFiles): Ma
     unwritten = undefined;
     const { inject } = gateway.forCommand(command);
     if (added !== undefined) inject({ type: 'append-file', host, path, content: added });
-    else inject({ type: 'write-file', host, path, content, ...(size > content.length && { size }) });
+    else if (inject({ type: 'write-file', host, path, content, ...(size > content.length && { size }) }).ok)
+      noteReplaced(path);
   }
 
   function change(input: Input, command?: TypedCommand): string | undefined {
@@ -227,7 +240,9 @@ export function createDisk(gateway: Gateway, host: string, home?: UserFiles): Ma
     if (machine().files.has(real(path))) {
       takeFromEtcd(to);
       noteRead(path);
-      return change({ type: 'rename-file', host, path, to }) === undefined;
+      if (change({ type: 'rename-file', host, path, to }) !== undefined) return false;
+      noteReplaced(to);
+      return true;
     }
     if (!machine().disks.has(path) || isWithin(to, path) || isPermanent(machine(), path)) return false;
     // Reservations are copied file by file, and so is a directory that has more than the data.
@@ -281,6 +296,7 @@ export function createDisk(gateway: Gateway, host: string, home?: UserFiles): Ma
     linkFile(target, path) {
       if (privateAt(real(target))) return 'invalid cross-device link';
       if (etcdFile(real(target))) return "not simulated: a hard link to one of etcd's files";
+      noteRead(target);
       keepMode(real(target));
       return change({ type: 'hard-link', host, path, target });
     },

@@ -1,8 +1,8 @@
 /** What the tutor may ask of a running cluster. `provider.ts` implements it for a simulated world, and `static-cluster.ts` for a mere picture. */
 
 import type { Recording } from '../../../lessons/demo/record/commands.ts';
-import type { RealFiles } from '../../../shell/laptop/home/real-files.ts';
 import type { KeyFolder } from '../../../shell/laptop/sessions/exact-state.ts';
+import type { Revealed, SharedSession } from '../../../shell/laptop/sessions/shared-session.ts';
 import type { WhyWords } from '../../../shell/why/print/words-en.ts';
 import type { TraceRow } from '../../../sim/cluster/observe/trace.ts';
 import type { Crash } from '../../../sim/cluster/world.ts';
@@ -53,7 +53,9 @@ export interface ClusterProvider extends ClockControls {
   /** How to reproduce this run, such as the seed, in one line. */
   readonly repro: string;
   /** The user's files that a saved session may reveal. */
-  readonly realFiles: RealFiles;
+  readonly revealed: Revealed;
+  /** What other people may get of it; undefined if it has no world. */
+  shared(): SharedSession | undefined;
   /** Simulated processes that crashed because of a bug in the simulator. */
   readonly crashes: readonly Crash[];
   cluster(): ClusterView;

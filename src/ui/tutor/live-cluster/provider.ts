@@ -1,10 +1,11 @@
 /** Connects a simulated world to the screens: advances its clock in real time and provides views and a shell. */
 
 import { createGateway, type Gateway } from '../../../shell/laptop/gateway.ts';
-import { copiedFilesIn, realFilesIn } from '../../../shell/laptop/home/real-files.ts';
+import { copiedFilesIn } from '../../../shell/laptop/home/real-files.ts';
 import { oneSlice } from '../../../shell/laptop/run-in-slices.ts';
 import { isResumed, type KeyFolder, sessionWithState } from '../../../shell/laptop/sessions/exact-state.ts';
 import { sessionWithJobs } from '../../../shell/laptop/sessions/save-session.ts';
+import { revealedBy, sharedSession } from '../../../shell/laptop/sessions/shared-session.ts';
 import type { WhyWords } from '../../../shell/why/print/words-en.ts';
 import { firstTroubled, why, whyAnything } from '../../../shell/why/why.lazy.ts';
 import { nextFaultWord } from '../../../sim/cluster/faults/choices.ts';
@@ -156,8 +157,12 @@ export class WorldProvider implements ClusterProvider {
     return reproOf(this.world);
   }
 
-  get realFiles() {
-    return realFilesIn(this.world);
+  get revealed() {
+    return revealedBy(this.world);
+  }
+
+  shared() {
+    return sharedSession(this.world);
   }
 
   get crashes() {

@@ -2,13 +2,13 @@
 
 import type { Projects } from '../../../lessons/format/lesson/project.ts';
 import type { Files } from '../../../platform/files.ts';
-import { describeRealFiles } from '../../../shell/laptop/home/real-files.ts';
 import {
   needsBrotli,
   type ReadSession,
   sessionFromText,
   sessionToText,
 } from '../../../shell/laptop/sessions/session-text.ts';
+import { describeRevealed, needsConsent } from '../../../shell/laptop/sessions/shared-session.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import type { TutorSettings } from '../../tutor/app/set-up.ts';
 import { textFor } from '../../tutor/app/text/text.ts';
@@ -46,14 +46,14 @@ export function handleTransfers(
     }),
   );
   const tell = (text: string) => text !== '' && send({ type: 'notice', text });
-  /** @param use  gets the session, and the sentence that names the learner's files in it */
-  const withMoment = async (use: (session: string, note: string) => unknown) => {
+  /** @param use  gets the sentences that name the learner's files in the whole session */
+  const withMoment = async (use: (note: string) => unknown) => {
     // The page may still be opening its first cluster.
     await until(() => remote.cluster() !== noCluster);
-    const { realFiles } = remote.cluster();
-    const note = describeRealFiles(realFiles, remote.language());
-    if (realFiles.used.length > 0) tell(note + pageWords[remote.language()].folder.askShare);
-    else await use(remote.cluster().save(), note);
+    const { revealed } = remote.cluster();
+    const language = remote.language();
+    if (!needsConsent(revealed)) await use(describeRevealed(revealed, language));
+    else tell(describeRevealed({ ...revealed, files: [] }, language) + pageWords[language].folder.askShare);
   };
   onMessage('exportProgress', async () => {
     const own = readProgress(files, directory).progress;
@@ -62,15 +62,18 @@ export function handleTransfers(
     tell(describeProjectNotices(notices, remote.language()).join(' '));
   });
   onMessage('exportMoment', () =>
-    withMoment((text, note) => {
-      send({ type: 'download', name: 'moment.k8sd', text });
+    withMoment((note) => {
+      send({ type: 'download', name: 'moment.k8sd', text: remote.cluster().save() });
       tell(note);
     }),
   );
   onMessage('shareMoment', () =>
-    withMoment(async (session, note) =>
-      send({ type: 'shared', link: { moment: await sessionToText(JSON.parse(session), undefined) }, note }),
-    ),
+    withMoment(async () => {
+      const shared = remote.cluster().shared();
+      if (shared === undefined) return;
+      const note = describeRevealed(shared.revealed, remote.language());
+      send({ type: 'shared', link: { moment: await sessionToText(shared.session, undefined) }, note });
+    }),
   );
   onMessage('import', async ({ text }) => send(await importText(text, files, directory, remote.language(), projects)));
 }

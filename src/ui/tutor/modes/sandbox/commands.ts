@@ -108,11 +108,9 @@ export function menuCommands(
     tutor.say(words().previousKept(momentName(path)));
   };
   const share = () => {
-    const path = saveAs(proposedName());
-    if (path === undefined) return;
     type('share', true);
     const { shared, sharedInBrowser } = words();
-    tutor.say(download ? sharedInBrowser : shared(quotePath(path)));
+    tutor.say(download ? sharedInBrowser : shared);
   };
   const openFile = async (path: string) => {
     const opened = await tryToOpen(await sessionFromText(files.read(path) ?? '', brotli), {

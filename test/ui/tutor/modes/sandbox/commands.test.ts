@@ -78,17 +78,17 @@ test.each<Row>([
   ['menuChoose', menu('faults', 'zzz'), []],
   ['menuChoose', { ...menu('faults'), model: { isLoading: true } }, []],
   ['menuChoose', menu('sandbox'), [{ type: 'inputLine.opened', kind: 'name', proposal: name }]],
-  [
-    'menuChoose',
-    menu('sandbox', sandbox.shareAbout),
-    ['overlays.closed', 'submit share', `say ${sandbox.shared(pathOf(name))}`],
-  ],
+  ['menuChoose', menu('sandbox', sandbox.shareAbout), ['overlays.closed', 'submit share', `say ${sandbox.shared}`]],
   [
     'menuChoose',
     { ...menu('sandbox', sandbox.shareAbout), ...inBrowser },
     ['overlays.closed', 'submit share', `say ${sandbox.sharedInBrowser}`],
   ],
-  ['menuChoose', { ...menu('sandbox', sandbox.shareAbout), ...diskFull }, [unsaved]],
+  [
+    'menuChoose',
+    { ...menu('sandbox', sandbox.shareAbout), ...diskFull },
+    ['overlays.closed', 'submit share', `say ${sandbox.shared}`],
+  ],
   ['menuChoose', website, ['website', 'load', 'enter', `say ${sandbox.invitation}`]],
   [
     'menuChoose',

@@ -160,7 +160,7 @@ class Scenario {
       [...this.unread].filter((secret) => session.includes(secret)),
       'unread secrets in a session',
     ).toEqual([]);
-    for (const [, name] of session.matchAll(/DUMMY-\d-([\w./]+)/g)) expect(cluster.realFiles.used).toContain(name);
+    for (const [, name] of session.matchAll(/DUMMY-\d-([\w./]+)/g)) expect(cluster.revealed.used).toContain(name);
     expect(cluster.repro, 'a crash report').not.toContain('DUMMY');
   }
 }
