@@ -20,30 +20,45 @@ const CLUSTER_VARIABLE =
 /** Version 35 of Python's client ignores NO_PROXY, and would ask the proxy for 127.0.0.1. */
 const PROXY_VARIABLE = /^HTTPS?_PROXY$/i;
 
-export function childEnvironment(user: Environment, paths: ChildPaths, own: OwnKubeconfigs): Environment {
-  const { home, kubeconfig, temporaryFolder: temporary } = paths;
+/** All that keeps a program from the user's clusters, and nothing else. */
+export function environmentInHome(
+  user: Environment,
+  { home, kubeconfig }: Pick<ChildPaths, 'home' | 'kubeconfig'>,
+  own: OwnKubeconfigs,
+): Environment {
   const withoutOwn = (value = '') => (own.files.has(realPathOf(value) ?? '') ? kubeconfig : value);
   const kept: Environment = Object.fromEntries(
     Object.entries(user)
-      .filter(([name, value]) => value !== undefined && !CLUSTER_VARIABLE.test(name) && !PROXY_VARIABLE.test(name))
+      .filter(([name, value]) => value !== undefined && !CLUSTER_VARIABLE.test(name))
       // Windows ignores the case of a name.
       .map(([name, value]) => [isWindows() ? name.toUpperCase() : name, withoutOwn(value)]),
   );
-  const noProxy = withLoopback([kept['NO_PROXY'], kept['no_proxy']]);
   return {
     ...toolFolders(kept),
-    // Into a pipe, Python on Windows would write in the system's code page.
-    PYTHONIOENCODING: 'utf-8',
     ...kept,
     ...startUpVariables(kept, home),
     ...(kept['XDG_CONFIG_HOME'] === join(homeOf(user), '.config') && { XDG_CONFIG_HOME: join(home, '.config') }),
     KUBECONFIG: kubeconfig,
     HOME: home,
     USERPROFILE: home,
-    TMPDIR: temporary,
-    ...(isWindows() && { HOMEDRIVE: home.slice(0, 2), HOMEPATH: home.slice(2), TEMP: temporary, TMP: temporary }),
+    ...(isWindows() && { HOMEDRIVE: home.slice(0, 2), HOMEPATH: home.slice(2) }),
     // Java takes the home from the user's account, not from HOME.
     JAVA_TOOL_OPTIONS: `${kept['JAVA_TOOL_OPTIONS'] ?? ''} -Duser.home="${home}"`.trim(),
+  };
+}
+
+export function childEnvironment(user: Environment, paths: ChildPaths, own: OwnKubeconfigs): Environment {
+  const { temporaryFolder: temporary } = paths;
+  const kept: Environment = Object.fromEntries(
+    Object.entries(environmentInHome(user, paths, own)).filter(([name]) => !PROXY_VARIABLE.test(name)),
+  );
+  const noProxy = withLoopback([kept['NO_PROXY'], kept['no_proxy']]);
+  return {
+    // Into a pipe, Python on Windows would write in the system's code page.
+    PYTHONIOENCODING: 'utf-8',
+    ...kept,
+    TMPDIR: temporary,
+    ...(isWindows() && { TEMP: temporary, TMP: temporary }),
     // For a proxy that the system or the command line sets.
     NO_PROXY: noProxy,
     no_proxy: noProxy,
@@ -70,6 +85,8 @@ function toolFolders(user: Environment): Environment {
     RUSTUP_HOME: join(realHome, '.rustup'),
     GRADLE_USER_HOME: join(realHome, '.gradle'),
     DOTNET_CLI_HOME: realHome,
+    // VS Code finds its running instance by this path.
+    VSCODE_APPDATA: settingsFolder(user),
   };
 }
 

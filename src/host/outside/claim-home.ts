@@ -15,14 +15,17 @@ export interface ClaimedHome {
   release(): void;
 }
 
-/** A claim is the empty file `HOME.claimed-by-PID` beside the home. A process looks for others after it has written its own, so two never both succeed. */
-export function claimHome(user: Environment): ClaimedHome {
-  const folder = scratchFolder(join(progressDirectory(user), 'homes'));
+/**
+ * A claim is the empty file `HOME.claimed-by-PID` beside the home. A process looks for others after it has written its own, so two never both succeed.
+ * @param prefix  of the home's name, for programs that must not share their homes with others
+ */
+export function claimHome(user: Environment, stateFolder = progressDirectory(user), prefix = ''): ClaimedHome {
+  const folder = scratchFolder(join(stateFolder, 'homes'));
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   // The links of a home lead to one real home, and a state folder may be used with another.
   const owner = createHash('sha256').update(homeOf(user)).digest('hex').slice(0, 6);
   for (let number = 1; ; number++) {
-    const name = `${owner}-${number}`;
+    const name = `${prefix}${owner}-${number}`;
     if (claimantsOf(folder, name).length > 0) continue;
     const claim = join(folder, name + CLAIMED_BY + process.pid);
     writeFileSync(claim, '');

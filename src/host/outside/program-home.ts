@@ -24,7 +24,7 @@ import { removeTree } from './remove-tree.ts';
 import { START_UP_FOLDER, startUpFiles } from './start-up-files.ts';
 import { isWindows } from './user-environment.ts';
 
-const KUBECONFIG = join('.kube', 'config');
+export const KUBECONFIG = join('.kube', 'config');
 /** They describe a cluster that ends with its trial. */
 const OF_ONE_START = [KUBECONFIG, START_UP_FOLDER, join('.kube', 'cache'), join('.kube', 'http-cache')];
 /** Each run of `go` counts its use there, and no setting moves that folder. It changes no trial, so no verdict should name it. */
@@ -58,6 +58,11 @@ export class ProgramHome {
     return this.#clear(isWindows());
   }
 
+  /** As `tidy`, but the links go too. */
+  empty(): string[] {
+    return this.#clear(true);
+  }
+
   #clear(removesLinks: boolean): string[] {
     if (!this.#isFolder('')) return [];
     if (this.#isFolder('.kube')) for (const name of OF_ONE_START) removeTree(join(this.path, name));
@@ -79,7 +84,7 @@ export class ProgramHome {
       if (this.#isOurLink(name)) {
         if (removesLinks) attempt(() => unlinkSync(path));
       } else if (this.#isAsWritten(name)) attempt(() => unlinkSync(path));
-      else if (this.#isFolder(name) && (name === '.kube' || isFolder(join(this.#realHome, name)))) {
+      else if (this.#isFolder(name) && this.#mirrorsFolder(name)) {
         const left = this.#clearFolder(name, removesLinks);
         // It fails unless the folder is empty.
         attempt(() => rmdirSync(path));
@@ -108,10 +113,10 @@ export class ProgramHome {
     }
   }
 
-  /** On Windows an ordinary user can link only folders, as junctions. So kubeconfigs and files with settings are copied. */
+  /** On Windows an ordinary user can link only folders, as junctions. So kubeconfigs and files with settings, such as `_vimrc`, are copied. */
   #link(name: string, target: string): void {
     if (!isWindows() || isFolder(target)) symlinkSync(target, join(this.path, name), 'junction');
-    else if (name.startsWith('.') || target.startsWith(this.path + sep)) this.#write(name, readFileSync(target));
+    else if (/^[._]/.test(name) || target.startsWith(this.path + sep)) this.#write(name, readFileSync(target));
   }
 
   /** A file that is there already stays: it is the program's, or ours from a start that was not tidied. */
@@ -127,6 +132,12 @@ export class ProgramHome {
     const path = join(this.path, name);
     if (statusOf(path)?.isSymbolicLink()) unlinkSync(path);
     mkdirSync(path, { recursive: true, mode: 0o700 });
+  }
+
+  /** Also if the user has removed the real folder since. */
+  #mirrorsFolder(name: string): boolean {
+    if (name === '.kube' || isFolder(join(this.#realHome, name))) return true;
+    return namesIn(this.path, name).some((inner) => this.#isOurLink(inner));
   }
 
   #isOurLink(name: string): boolean {

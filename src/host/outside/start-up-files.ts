@@ -17,25 +17,29 @@ const SH_FILES = [...USUAL_FILES, '.bash_profile', '.bash_login', '.kshrc', ...Z
 const CSH_FILES = ['.cshrc', '.tcshrc', '.login'];
 const FISH_FILE = join('.config', 'fish', 'config.fish');
 
+export const START_UP_FILES = [...SH_FILES, ...CSH_FILES, FISH_FILE];
+
 const HEADING = "# k8s-descompuesto writes this file at each start. It keeps KUBECONFIG on the trial's cluster.";
 
 /** @returns paths, which need not exist */
 export function ownStartUpFiles(user: Environment): string[] {
-  const { BASH_ENV, ZDOTDIR } = user;
+  const { BASH_ENV, ENV, ZDOTDIR } = user;
   return [
-    ...[...SH_FILES, ...CSH_FILES, FISH_FILE].map((name) => join(homeOf(user), name)),
+    ...START_UP_FILES.map((name) => join(homeOf(user), name)),
     ...(ZDOTDIR ? ZSH_FILES.map((name) => join(ZDOTDIR, name)) : []),
-    ...(BASH_ENV ? [BASH_ENV] : []),
+    ...[BASH_ENV, ENV].flatMap((path) => path || []),
   ];
 }
 
-/** The user's values of ZDOTDIR and BASH_ENV move to variables of ours, where the files in `START_UP_FOLDER` find them. */
+/** The user's values of ZDOTDIR, BASH_ENV and ENV move to variables of ours, where the files in `START_UP_FOLDER` find them. */
 export function startUpVariables(user: Environment, home: string): Environment {
   const folder = join(home, START_UP_FOLDER);
   return {
     ZDOTDIR: folder,
     K8SD_ZDOTDIR: user['ZDOTDIR'] ?? '',
     ...(user['BASH_ENV'] && { BASH_ENV: join(folder, 'bash-env'), K8SD_BASH_ENV: user['BASH_ENV'] }),
+    // An interactive sh reads this file. Other programs use the variable for values such as `production`.
+    ...(user['ENV']?.includes('/') && { ENV: join(folder, 'env'), K8SD_ENV: user['ENV'] }),
   };
 }
 
@@ -62,11 +66,13 @@ export function startUpFiles(realHome: string, home: string): Map<string, string
       ...runAndRestore(`"\${K8SD_ZDOTDIR:-$HOME}/${name}"`),
     );
   add(join(START_UP_FOLDER, 'bash-env'), ...runAndRestore('"$K8SD_BASH_ENV"'));
+  add(join(START_UP_FOLDER, 'env'), ...runAndRestore('"$K8SD_ENV"'));
   add(
     join(START_UP_FOLDER, 'restore'),
     `export HOME=${quote(home)} KUBECONFIG=${kubeconfig}`,
     `case \${ZDOTDIR-} in ${ours('')}) ;; *) export K8SD_ZDOTDIR="\${ZDOTDIR-}" ZDOTDIR=${ours('')} ;; esac`,
     `case \${BASH_ENV-} in '' | ${ours('bash-env')}) ;; *) export K8SD_BASH_ENV="$BASH_ENV" BASH_ENV=${ours('bash-env')} ;; esac`,
+    `case \${ENV-} in ${ours('env')}) ;; */*) export K8SD_ENV="$ENV" ENV=${ours('env')} ;; esac`,
   );
   return files;
 }

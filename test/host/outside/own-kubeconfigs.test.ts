@@ -42,6 +42,8 @@ describe.skipIf(!has('Unix commands'))(
       [`bash -lc 'bash -c "$0"'`, { '.profile': 'export BASH_ENV=@/more', more: SH }],
       [`bash -c '. ~/.bashrc; eval "$0"'`, { '.bashrc': SH }],
       ['sh -lc', { '.profile': SH }],
+      ['sh 2>/dev/null -ic', { more: SH }, { ENV: '@/more' }],
+      ['sh 2>/dev/null -lic', { '.profile': 'export ENV=@/more', more: SH }],
       ['zsh -c', { '.zshenv': SH }],
       ['zsh -c', { '.zshenv': SH.replace('@', '$HOME') }],
       ['zsh -lc', { '.zshenv': 'export ZDOTDIR=@/zsh', 'zsh/.zprofile': SH }],

@@ -26,7 +26,7 @@ test.each([
   expect(await outside.edit('replicas: 1\n', '/tmp/web.yaml')).toBe(saved);
   expect(problems).toEqual(told);
   expect(handovers).toBe(1);
-  expect(readdirSync(directory)).toEqual([]);
+  expect(readdirSync(directory)).toEqual(['homes']);
 });
 
 test('as in kubectl, KUBE_EDITOR overrides EDITOR, and VISUAL is ignored', async () => {

@@ -4,6 +4,8 @@ import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import type { OutsideEditor } from '../../../platform/outside-editor.ts';
 import { quotePath } from '../../../platform/path.ts';
+import { type EditorHome, openEditorHome } from '../../outside/editor-home.ts';
+import { attempt } from '../attempt.ts';
 import { remove } from '../remove.ts';
 import { createFolder, saveFile } from '../save-file.ts';
 import { scratchFolder } from '../state-folder.ts';
@@ -17,8 +19,9 @@ interface EditorLaunch {
   /** Shown first, until the user presses Enter. */
   readonly about: string;
   readonly vimrc: string;
-  /** The copy's folder is created in it. */
+  /** The copy's folder and the editor's home are created in it. */
   readonly directory: string;
+  /** The user's. The editor gets it without the ways to their clusters. */
   readonly environment: Environment;
   /** Ends the editor. What it saves afterwards does not count. */
   readonly signal: AbortSignal;
@@ -31,6 +34,8 @@ const VERSION_TIMEOUT_MS = 5_000;
 const NOT_FOUND = 127;
 /** The program of a command, if its name is that of a vi. */
 const VI_PROGRAM = /^(?:\w+=\S* +)*(?:["'][^"']*[/\\]|\S*[/\\]|busybox )?[gmn]?vim?(?:\.\w+)?["']?(?= |$)/;
+/** Any other editor may have a window that stays open after the file is closed. */
+const ENDS_WITH_ITS_FILE = /^(?:\w+=\S* +)*(?:\S*\/|busybox )?(?:n?vim?|nano)(?:\.\w+)?(?= |$)/;
 let edits = 0;
 
 /** @returns the saved text, which is undefined if the editor failed, and what vi has not got of the `.vimrc` */
@@ -42,18 +47,22 @@ export async function editCopy(
   const { command, directory, signal } = launch;
   const folder = resolve(scratchFolder(directory), `edit-${process.pid}-${++edits}`);
   const copy = new CopyFolder(folder, edited);
-  if (saveFile(copy.file, edited.text, { mode: 0o600, makesFolders: true }) !== undefined) {
+  const isCopied = saveFile(copy.file, edited.text, { mode: 0o600, makesFolders: true }) === undefined;
+  const home = isCopied ? attempt(() => openEditorHome(launch.environment, directory)) : undefined;
+  if (!home) {
     remove(folder);
     terminal.tell('noCopy', directory);
     return { saved: undefined, leftOutLines: [] };
   }
-  const { line, leftOutLines } = withViArguments(launch, `${folder}-version`);
+  const { line, leftOutLines } = withViArguments(launch, home.environment, `${folder}-version`);
   const openedAt = performance.now();
   let status: number | null = null;
   await terminal.handOver(async () => {
-    status = await run(line, copy, launch);
+    status = await run(line, copy, home, launch);
   });
   removeIfTaken(copy);
+  const stranded = home.close(!ENDS_WITH_ITS_FILE.test(command));
+  if (stranded.length > 0) terminal.tell('refused', stranded.join(', '));
   if (status === 0 && copy.saved === edited.text && performance.now() - openedAt < INSTANT_MS)
     terminal.tell('instant', command);
   if (status !== 0 && !signal.aborted) terminal.tell(status === NOT_FOUND ? 'missing' : 'failed', command);
@@ -68,7 +77,8 @@ export async function editCopy(
 async function run(
   line: string,
   copy: CopyFolder,
-  { about, environment, signal }: EditorLaunch,
+  home: EditorHome,
+  { about, signal }: EditorLaunch,
 ): Promise<number | null> {
   if (signal.aborted) return null;
   const child = spawn(scriptOf(line, about), {
@@ -76,7 +86,7 @@ async function run(
     cwd: dirname(copy.file),
     stdio: 'inherit',
     // Without the last variable, cmd.exe would run a copy named `notepad.bat`.
-    env: { ...environment, K8SD_FILE: copy.file, K8SD_ABOUT: about, NoDefaultCurrentDirectoryInExePath: '1' },
+    env: { ...home.environment, K8SD_FILE: copy.file, K8SD_ABOUT: about, NoDefaultCurrentDirectoryInExePath: '1' },
   });
   const timer = setInterval(() => copy.takeSettled(), LOOK_EVERY_MS);
   const end = () => {
@@ -90,6 +100,7 @@ async function run(
   const atExit = () => {
     end();
     removeIfTaken(copy);
+    home.close(true);
   };
   // It must run before the listeners that save the cluster.
   process.prependListener('exit', atExit);
@@ -119,7 +130,7 @@ function scriptOf(line: string, about: string): string {
 }
 
 /** @param emptyFolder  a path where the editor can be asked for its version */
-function withViArguments({ command, environment, vimrc }: EditorLaunch, emptyFolder: string) {
+function withViArguments({ command, vimrc }: EditorLaunch, environment: Environment, emptyFolder: string) {
   const line = withAbsolutePaths(command);
   const [program] = VI_PROGRAM.exec(line) ?? [];
   if (program === undefined) return { line, leftOutLines: [] };
