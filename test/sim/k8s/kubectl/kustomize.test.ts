@@ -52,3 +52,48 @@ test.each([
   const top = `{ resources: [../base], configMapGenerator: [${generator}] }`;
   expect(printed(new Map([...(shared?.files ?? []), ['/k/top/kustomization.yaml', top]]))).toContain(message);
 });
+
+const times = <T>(count: number, make: (index: number) => T) =>
+  Array.from({ length: count }, (_, index) => make(index));
+const configMap = (name: string) => `{ apiVersion: v1, kind: ConfigMap, metadata: { name: ${name} } }\n`;
+const folder = (name: string, spec: string): [string, string] => [`/k/${name}/kustomization.yaml`, `{ ${spec} }`];
+
+/** Each component uses the next one twice. */
+const components = (levels: number, objects = 1, last = 'commonAnnotations: { a: b }') =>
+  new Map([
+    folder('top', 'resources: [all.yaml], components: [../c0]'),
+    ['/k/top/all.yaml', times(objects, (index) => configMap(`m${index}`)).join('---\n')],
+    ...times(levels, (at) => folder(`c${at}`, `kind: Component, components: [../c${at + 1}, ../c${at + 1}]`)),
+    folder(`c${levels}`, `kind: Component, ${last}`),
+  ]);
+
+/** Each level has two overlays of the next one. */
+const overlays = (levels: number) =>
+  new Map([
+    folder('top', 'resources: [../l0]'),
+    ...times(levels, (at) => [
+      folder(`l${at}`, `resources: [../a${at}, ../b${at}]`),
+      ...['a', 'b'].map((side) => folder(side + at, `namePrefix: ${side}, resources: [../l${at + 1}]`)),
+    ]).flat(),
+    folder(`l${levels}`, 'resources: [one.yaml]'),
+    [`/k/l${levels}/one.yaml`, configMap('m')],
+  ]);
+
+test('components and bases may be used many times', () => {
+  expect(printed(components(5, 100)).match(/a: b/g)).toHaveLength(100);
+  expect(printed(overlays(6)).match(/name: [ab]{6}m/g)).toHaveLength(64);
+});
+
+const doubling = (index: number) => `{ op: copy, from: /metadata, path: /metadata/copy${index} }`;
+
+test.each([
+  ['components that double at each of 30 levels', components(30)],
+  ['overlays that double at each of 24 levels', overlays(24)],
+  ['few components on many objects', components(9, 500)],
+  [
+    'patches that double an object',
+    components(0, 1, `patches: [${times(40, (index) => `{ target: { name: m0 }, patch: '[${doubling(index)}]' }`)}]`),
+  ],
+])('a build with %s is refused', (_name, files) => {
+  expect(printed(files)).toContain('not simulated: more than 1,000,000 steps in a build of kustomize');
+});

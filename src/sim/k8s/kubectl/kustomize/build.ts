@@ -13,6 +13,7 @@ import { parseManifestsAsWritten } from '../manifest.ts';
 import { toYaml } from '../output/yaml.ts';
 import { resolvePath } from '../paths.ts';
 import type { Task } from '../task.ts';
+import { BuildBudget } from './budget.ts';
 import { withGenerated, withHash } from './generators.ts';
 import {
   type BuildContext,
@@ -32,6 +33,7 @@ type Gathered = readonly BuiltResource[];
 interface Place extends BuildContext {
   /** The directories of the kustomizations that have led here, and this one. They must not be entered again. */
   readonly roots: readonly string[];
+  readonly budget: BuildBudget;
 }
 
 /** Kinds in order of creation, so that dependencies come first. @source api/internal/builtins/SortOrderTransformer.go */
@@ -40,13 +42,21 @@ const ORDER =
     ' ',
   );
 const LAST = ['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration'];
+/** Following references, sorting and printing. */
+const FINAL_PASSES = 2;
 const LOCAL_CONFIG = 'config.kubernetes.io/local-config';
 
 /** @returns YAML with the objects in the order in which to apply them */
 export function* buildKustomization(context: BuildContext, directory: string): Task<string> {
-  const items = (yield* gatherRoot(context, directory)).map(withHash);
+  const budget = new BuildBudget();
+  const gathered = yield* gatherRoot({ ...context, fs: budget.counting(context.fs) }, directory, budget);
+  budget.spendOnContent(
+    gathered.map(({ object }) => object),
+    FINAL_PASSES,
+  );
+  const items = gathered.map(withHash);
   return items
-    .map((item) => withReferences(item, items))
+    .map((item) => withReferences(item, items, budget))
     .filter((object) => ['', 'false'].includes(text(object, 'metadata', 'annotations', LOCAL_CONFIG)))
     .sort(inOrderOfCreation)
     .map(toYaml)
@@ -66,12 +76,12 @@ function inOrderOfCreation(a: JsonObject, b: JsonObject): number {
   return rankOf(a) - rankOf(b) || compareText(typeOf(a), typeOf(b)) || compareText(placeOf(a), placeOf(b));
 }
 
-function* gatherRoot(context: BuildContext, directory: string): Task<Gathered> {
+function* gatherRoot(context: BuildContext, directory: string, budget: BuildBudget): Task<Gathered> {
   if (REMOTE.test(directory)) return downloaded(context, directory);
   const cwd = resolvePath(context, directory);
   if (!(yield* context.fs.exists(cwd)))
     throw new KubectlError(`must build at directory: not a valid directory: ${missing(directory, cwd)}`);
-  const place = { ...context, cwd, roots: [cwd] };
+  const place = { ...context, cwd, roots: [cwd], budget };
   return yield* gather(place, yield* loadKustomization(place), []);
 }
 
@@ -79,14 +89,15 @@ function* gather(place: Place, spec: JsonObject, before: Gathered): Task<Gathere
   let items = before;
   for (const entry of [...texts(spec, 'resources'), ...texts(spec, 'bases')])
     items = yield* wrapping(withResource(place, entry, items), (message) => `accumulating resources: ${message}`);
-  items = yield* withGenerated(place, spec, items);
+  items = yield* withGenerated(place, spec, items, place.budget);
   for (const entry of texts(spec, 'components'))
     items = yield* wrapping(withComponent(place, entry, items), (message) => `accumulating components: ${message}`);
-  return yield* transformed(place, spec, items);
+  return yield* transformed(place, spec, items, place.budget);
 }
 
 /** kustomize tries an entry as a file and then as a directory, and reports both failures. */
 function* withResource(place: Place, entry: string, items: Gathered): Task<Gathered> {
+  place.budget.spendOnNames(items);
   if (REMOTE.test(entry)) return [...items, ...downloaded(place, entry)];
   const path = resolvePath(place, entry);
   let asFile = `accumulating resources from '${entry}': `;

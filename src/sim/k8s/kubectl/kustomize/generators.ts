@@ -11,6 +11,7 @@ import { KubectlError } from '../errors.ts';
 import { Flags, parseSpecs } from '../flags.ts';
 import { resolvePath } from '../paths.ts';
 import type { Task } from '../task.ts';
+import type { BuildBudget } from './budget.ts';
 import { type BuildContext, outsideRootError } from './kustomization.ts';
 import { type BuiltResource, hasHadId, idOf, idText, renamed, resourceOf } from './resources.ts';
 import { merged } from './transformers.ts';
@@ -24,10 +25,12 @@ export function* withGenerated(
   context: BuildContext,
   spec: JsonObject,
   gathered: readonly BuiltResource[],
+  budget: BuildBudget,
 ): Task<readonly BuiltResource[]> {
   let items = gathered;
   for (const [field, make] of GENERATORS)
     for (const entry of objects(spec, field)) {
+      budget.spendOnNames(items);
       let object = yield* generated(context, entry, make);
       const options = [record(spec, 'generatorOptions'), record(entry, 'options')];
       const isSet = (option: string) => options.some((each) => each[option] === true);

@@ -15,6 +15,7 @@ import { applyLocally, schemaTypeOf } from '../change/strategic.ts';
 import { KubectlError } from '../errors.ts';
 import { toYaml } from '../output/yaml.ts';
 import type { Task } from '../task.ts';
+import type { BuildBudget } from './budget.ts';
 import { type BuildContext, parsed, readFile, wrapping } from './kustomization.ts';
 import {
   type BuiltResource,
@@ -57,11 +58,13 @@ export function* patchesIn(context: BuildContext, spec: JsonObject, field: Field
   return patches;
 }
 
-export function patched(items: readonly BuiltResource[], patch: Patch): readonly BuiltResource[] {
+export function patched(items: readonly BuiltResource[], patch: Patch, budget: BuildBudget): readonly BuiltResource[] {
   const { body, entry } = patch;
+  budget.spendOnNames(items);
   const chosen = isRecord(entry['target']) ? items.filter(selectorOf(entry['target'])) : [onlyTarget(items, patch)];
   return items.flatMap((item) => {
     if (!chosen.includes(item)) return item;
+    budget.spendOnContent([item.object, body]);
     if (!isRecord(body)) return renamed(item, applyLocally(idOf(item.object), item.object, 'json', body));
     return body['$patch'] === 'delete' ? [] : mergedInto(item, body, record(entry, 'options'));
   });

@@ -5,6 +5,7 @@
 
 import { objects, text } from '../../../lib/fields.ts';
 import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
+import type { BuildBudget } from './budget.ts';
 import { type BuiltResource, idOf, idsOf, isClusterScoped, namespaceOf, type ResourceId } from './resources.ts';
 
 /** Fields with name references. In NAMED_BELOW, the name is in the field's `name`; in NAMED_IN, it is the field's own value. */
@@ -31,8 +32,13 @@ const NAMED_IN: Readonly<Record<string, string>> = {
 };
 const WITHOUT_REFERENCES = ['metadata', 'data', 'stringData', 'binaryData'];
 
-export function withReferences(referrer: BuiltResource, items: readonly BuiltResource[]): JsonObject {
+export function withReferences(
+  referrer: BuiltResource,
+  items: readonly BuiltResource[],
+  budget: BuildBudget,
+): JsonObject {
   const referred = (kind: unknown, name: string, namespace?: unknown) => {
+    budget.spendOnSearch(items);
     const named = items.filter(({ earlierIds }) => earlierIds.some((id) => id.kind === kind && id.name === name));
     const reachable = named.filter((item) => isReachable(referrer.object, idOf(item.object)));
     return closestOf(referrer, typeof namespace === 'string' ? inNamespace(reachable, namespace) : reachable);

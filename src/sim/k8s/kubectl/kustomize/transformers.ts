@@ -8,11 +8,14 @@ import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
 import { KubectlError } from '../errors.ts';
 import type { Task } from '../task.ts';
+import type { BuildBudget } from './budget.ts';
 import type { BuildContext } from './kustomization.ts';
-import { patched, patchesIn } from './patches.ts';
+import { type Patch, patched, patchesIn } from './patches.ts';
 import { type BuiltResource, idOf, idsOf, isClusterScoped, renamed } from './resources.ts';
 
 const UNNAMED = ['Namespace', 'CustomResourceDefinition', 'APIService'];
+/** The steps of setting an object's namespace, name, and common labels and annotations. */
+const NAME_PASSES = 20;
 const SCALED = ['Deployment', 'StatefulSet', 'ReplicaSet', 'ReplicationController'];
 
 /** Runs the transformers in kustomize's fixed order, whatever the order of the fields is. */
@@ -20,19 +23,26 @@ export function* transformed(
   context: BuildContext,
   spec: JsonObject,
   gathered: readonly BuiltResource[],
+  budget: BuildBudget,
 ): Task<readonly BuiltResource[]> {
   const early = [
     ...(yield* patchesIn(context, spec, 'patchesStrategicMerge')),
     ...(yield* patchesIn(context, spec, 'patches')),
   ];
   const late = yield* patchesIn(context, spec, 'patchesJson6902');
-  const named = early
-    .reduce(patched, gathered)
+  const withPatch = (items: readonly BuiltResource[], patch: Patch) => patched(items, patch, budget);
+  const earlyPatched = early.reduce(withPatch, gathered);
+  budget.spendOnNames(earlyPatched, NAME_PASSES + objects(spec, 'labels').length + objects(spec, 'replicas').length);
+  const named = earlyPatched
     .map((item) => withAffixes(inNamespace(item, text(spec, 'namespace')), spec))
     .map((item) => ({ ...item, object: labelled(item.object, spec) }));
+  const images = objects(spec, 'images');
   return objects(spec, 'replicas')
-    .reduce(scaled, late.reduce(patched, named))
-    .map((item) => ({ ...item, object: objects(spec, 'images').reduce(withImage, item.object) }));
+    .reduce(scaled, late.reduce(withPatch, named))
+    .map((item) => {
+      budget.spendOnContent([item.object], images.length);
+      return { ...item, object: images.reduce(withImage, item.object) };
+    });
 }
 
 function inNamespace(item: BuiltResource, namespace: string): BuiltResource {
