@@ -1,5 +1,6 @@
 /** Plays the parts of one trial in its cluster. */
 
+import { anySignal } from '../../platform/any-signal.ts';
 import { InputError } from '../../platform/input-error.ts';
 import { createGateway, type Gateway, type Outside } from '../../shell/laptop/gateway.ts';
 import { createShell } from '../../shell/laptop/shell.lazy.ts';
@@ -67,7 +68,7 @@ interface ScenarioFrame {
 export function beginScenario(world: World, settings: ScenarioSettings): Promise<Scenario> {
   const limits = new TrialLimits(world);
   const ending = new AbortController();
-  const signal = AbortSignal.any([limits.signal, ending.signal, ...(settings.signal ? [settings.signal] : [])]);
+  const signal = anySignal(limits.signal, ending.signal, settings.signal);
   const clock = settings.command?.join(world, signal, settings.onWait);
   return new Promise((resolve) => {
     const play = (own: Gateway) =>

@@ -1,3 +1,4 @@
+import { anySignal } from '../../platform/any-signal.ts';
 import type { Gateway } from '../../shell/laptop/gateway.ts';
 import type { Outlook } from '../../sim/lib/linux/outlook.ts';
 import { SECOND } from '../../sim/lib/units.ts';
@@ -11,7 +12,7 @@ export function withinLimit<T>(
 ): Promise<T> {
   const interrupt = new AbortController();
   const cancel = gateway.alarm(gateway.world.now + limitSeconds * SECOND, () => interrupt.abort());
-  return run(outer ? AbortSignal.any([outer, interrupt.signal]) : interrupt.signal).finally(cancel);
+  return run(anySignal(outer, interrupt.signal)).finally(cancel);
 }
 
 /** Even a command that says it will end is interrupted after this time. */

@@ -1,5 +1,6 @@
 /** Runs a line of a script when no person can press Ctrl-C or answer a question. Every player uses it, so no command can hang one. */
 
+import { anySignal } from '../../../platform/any-signal.ts';
 import { CLEAR_SCREEN, type Write } from '../../../shell/laptop/clean-text.ts';
 import type { Gateway } from '../../../shell/laptop/gateway.ts';
 import { isInPod } from '../../../shell/laptop/place.ts';
@@ -60,7 +61,7 @@ export async function runUnattended(
     isRunning ||= shell.second?.()?.takeLine() === true;
     if (!isRunning) limit.abort();
   });
-  const signal = outer ? AbortSignal.any([outer, limit.signal]) : limit.signal;
+  const signal = anySignal(outer, limit.signal);
   const exitCode = await shell.run(line, write, signal).finally(cancel);
   const outputWith = (mark: string) => [...withRepeatsFolded(linesOf(output)), mark, ''].join('\n');
   if (isRunning) return { exitCode, output: outputWith(RUNNING_MARK), stopped: 'running' };
