@@ -12,6 +12,8 @@ import type { SkillsOverview } from './overview.ts';
 
 export interface PracticeOptions {
   readonly files: Files;
+  /** Undefined if nothing is saved. */
+  readonly progressPath?: string | undefined;
   readonly heads: readonly LessonHead[];
   readonly list: (language: Language) => readonly LessonSummary[];
   readonly nextIncident: () => string;

@@ -45,8 +45,8 @@ export function whyNoPlan(id: string, { learner, nowMs, skills }: SkillsOverview
 export function plannedSeries(
   id: string,
   { list, overview, progress }: Pick<PracticeOptions, 'list' | 'overview' | 'progress'>,
+  plan = planOf(id, overview()),
 ): Series {
-  const plan = planOf(id, overview());
   // A plan may have an exercise twice, with different values.
   const left = (done: readonly Attempt[], unproved: ReadonlySet<string>) =>
     done

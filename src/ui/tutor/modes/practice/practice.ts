@@ -12,6 +12,7 @@ import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import type { TextPage, TextPageView } from '../course/text-page.ts';
 import type { LessonRun, OpenLesson } from '../lesson/open/open-lesson.ts';
+import { type BegunSeries, keepBegun, readBegun, resultsOf } from './begun-series.ts';
 import { type ExerciseFrame, OpenExercise } from './exercise-view.ts';
 import { PLACEMENT } from './ids.ts';
 import type { PracticeOptions } from './options.ts';
@@ -22,8 +23,7 @@ import type { PageIn, Series, SeriesRequest } from './series.ts';
 import { practiceWords } from './words.ts';
 
 /** A series that is being played. */
-interface Sitting {
-  readonly id: string;
+interface Sitting extends BegunSeries {
   readonly series: Series;
   /** The results of the exercises before the open exercise. */
   readonly done: Attempt[];
@@ -53,9 +53,10 @@ export class PracticeSeries {
       const overview = this.#options.overview();
       if (id !== PLACEMENT && planOf(id, overview).length === 0)
         throw new InputError(whyNoPlan(id, overview, language), FAILED_STATUS);
-      const series = this.#seriesOf(id);
-      this.#sitting = { id, series, done: [] };
-      if (series.opening) {
+      this.#sitting = this.#sittingOf(id);
+      const { done, series } = this.#sitting;
+      if (done.length > 0) series.keep?.(done);
+      else if (series.opening) {
         this.#proofs.prepare([after(series, [])]);
         return textPage(this.#sitting, series.opening, cluster());
       }
@@ -78,13 +79,25 @@ export class PracticeSeries {
 
   /** Proves its first exercise in the background. */
   prepare(id: string): void {
-    this.#proofs.prepare([after(this.#seriesOf(id), [])]);
+    const { done, series } = this.#sittingOf(id);
+    this.#proofs.prepare([after(series, done)]);
   }
 
-  #seriesOf(id: string): Series {
-    const options = this.#options;
-    if (id === PLACEMENT) return placementSeries(options, this.#skills);
-    return plannedSeries(id, options);
+  /** Continues the series if it was left today between its first result and its last. Otherwise it is planned anew. */
+  #sittingOf(id: string): Sitting {
+    const { overview, nowMs } = this.#options;
+    const begun = readBegun(this.#options, this.#skills).find((each) => each.id === id);
+    if (begun) {
+      const series = this.#seriesOf(begun);
+      const done = resultsOf(series, overview().learner.attempts, begun.beganAtMs);
+      if (done.length > 0 && series.next(done, this.#proofs.unproved)) return { ...begun, series, done };
+    }
+    const fresh = { id, beganAtMs: nowMs(), plan: id === PLACEMENT ? [] : planOf(id, overview()) };
+    return { ...fresh, series: this.#seriesOf(fresh), done: [] };
+  }
+
+  #seriesOf({ id, plan }: BegunSeries): Series {
+    return id === PLACEMENT ? placementSeries(this.#options, this.#skills) : plannedSeries(id, this.#options, plan);
   }
 
   async #draw(planned: PlannedExercise, depth: Depth): Promise<DrawnExercise> {
@@ -99,6 +112,7 @@ export class PracticeSeries {
   async #play(sitting: Sitting, { begin, isRefused, lesson, planned }: ProvedExercise): Promise<LessonRun> {
     const { done, series } = sitting;
     const { nowMs, open } = this.#options;
+    if (done.length === 0) keepBegun(this.#options, sitting);
     sitting.open = await open(lesson, {
       begin: async () => begin(this.#shellOptions),
       extension: new OpenExercise(planned, this.#frameOf(sitting, planned)),

@@ -32,7 +32,7 @@ export interface Series {
 }
 
 export interface SeriesRequest {
-  /** The learner comes from an exercise or page of this series. Otherwise it is planned anew. */
+  /** The learner comes from an exercise or page of this series. Otherwise it continues from the saved results, or is planned anew. */
   readonly isContinued: boolean;
   readonly language: Language;
   /** @returns a cluster for the prompt below a page that comes before any exercise */

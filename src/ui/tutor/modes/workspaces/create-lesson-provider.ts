@@ -107,6 +107,7 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
   const loadPractice = () => {
     practice ??= options.practice?.({
       files,
+      progressPath: store && options.progressPath,
       heads,
       list,
       nextIncident: incidentOf,

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Outcome } from '../../../../../src/lessons/skills/attempt.ts';
+import type { Attempt, Outcome } from '../../../../../src/lessons/skills/attempt.ts';
 import { EXERCISE_FOLDER } from '../../../../../src/lessons/skills/exercise-yaml.ts';
 import type { TextPage } from '../../../../../src/ui/tutor/modes/course/text-page.ts';
 import type { OpenExercise } from '../../../../../src/ui/tutor/modes/practice/exercise-view.ts';
@@ -42,7 +42,10 @@ const exercises = ['logs', 'rollouts', 'services'].map((skill) => ({
   }),
 }));
 
-function practising(skills: string[], outcome: Outcome = 'unaided') {
+/** What outlasts a tutor. */
+const newDisk = () => ({ files: memoryFiles(), attempts: [] as Attempt[], nowMs });
+
+function practising(skills: string[], outcome: Outcome = 'unaided', disk = newDisk()) {
   const today = skills.map((skill) => ({ ...tinySkills.find(({ id }) => id === skill)!.exercises[0]!, seed: 1 }));
   const [opened, place, onPreview] = [
     [] as (Pick<OpenExercise, 'exercise' | 'frame'> & OwnOptions)[],
@@ -52,12 +55,13 @@ function practising(skills: string[], outcome: Outcome = 'unaided') {
   const practice = new PracticeSeries(
     {
       files: {
-        ...memoryFiles(),
+        ...disk.files,
         asset: (name) => (name === EXERCISE_FOLDER.asset ? JSON.stringify(exercises) : undefined),
       },
+      progressPath: '/state/progress.json',
       heads: ['first-pod', 'inside-a-pod'].map((id) => ({ id, skills: [], texts: { en: { title: id } } })) as never,
-      ...{ list: () => [], nextIncident: () => '', nowMs: () => nowMs, progress: () => progressAfter([]), place },
-      overview: () => ({ ...overviewAfter([]), today }),
+      ...{ list: () => [], nextIncident: () => '', nowMs: () => disk.nowMs, progress: () => progressAfter([]), place },
+      overview: () => ({ ...overviewAfter(disk.attempts), today }),
       async open(_lesson, own) {
         const { exercise, frame } = own.extension as OpenExercise;
         opened.push({ ...own, exercise, frame });
@@ -97,6 +101,25 @@ test('a series begins anew unless the learner comes from it', async () => {
   await next('practice', false);
   await next('practice:services');
   expect(opened.map(({ exercise }) => exercise?.skill)).toEqual(['logs', 'logs', 'services']);
+});
+
+test.each([
+  ['after the first result', ['logs'], 0, ['exercise-rollouts', 1, 3]],
+  ['after two results', ['logs', 'rollouts'], 0, ['exercise-services', 2, 3]],
+  ['after a result in another series', ['services'], 0, ['exercise-services', 0, 1]],
+  ['after the last result', ['logs', 'rollouts', 'services'], 0, ['exercise-services', 0, 1]],
+  ['on the next day', ['logs'], 24, ['exercise-services', 0, 1]],
+])('a series that is opened again %s', async (_when, solved, hoursLater, expected) => {
+  const disk = newDisk();
+  await practising(['logs', 'rollouts', 'services'], 'unaided', disk).next('practice');
+  disk.attempts = solved.map((skill, index) => ({
+    ...attemptOn(skill, 'unaided'),
+    at: new Date(nowMs + index).toISOString(),
+  }));
+  disk.nowMs += 10 + hoursLater * 3_600_000;
+  const { next, opened } = practising(['services'], 'unaided', disk);
+  await next('practice', false);
+  expect(opened.map(({ exercise, frame: { place } }) => [exercise.id, place.index, place.count])).toEqual([expected]);
 });
 
 test('a series without an exercise says what to do instead', async () => {
