@@ -115,7 +115,7 @@ test('a lesson counts as solved when its task is, even if it was not read to the
   expect(progressOf(home)).toMatchObject({ done: true, unaided: [], step: 0 });
   again.keep();
   // Next time, it starts from the beginning.
-  expect((await open(home)).run.arrival).toBe('new');
+  expect((await open(home)).run.arrival).toBe('again');
 });
 
 test('if the cluster cannot be restored, the tutor says so and keeps the page', async () => {

@@ -8,8 +8,8 @@ import { saveWords } from '../../../saving/save-words.ts';
 import { aboutWarnings } from '../view/own-demo.ts';
 import { lessonWords } from '../words/lesson-words.ts';
 
-/** Whether the cluster is new, restored (`back`), played up to a step (`linked`), or new because the saved one could not be restored (`lost`). */
-export type Arrival = 'back' | 'linked' | 'lost' | 'new';
+/** Whether the cluster is new, restored (`back`), played up to a step (`linked`), new because the saved one could not be restored (`lost`), or new because the lesson was completed before (`again`). */
+export type Arrival = 'again' | 'back' | 'linked' | 'lost' | 'new';
 
 /** What an edit of the lesson has meant for the saved one. */
 export interface LessonEdit {

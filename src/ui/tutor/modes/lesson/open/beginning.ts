@@ -55,7 +55,9 @@ export async function beginLesson(lesson: Lesson, policy: Policy, options: OpenL
   const isUnfinished = !left && !startsAnew && known && !known.done;
   const resumeAt = isUnfinished && !lesson.demo && standaloneTask(lesson) ? savedStep(lesson, known) : 0;
   for (let step = 0; step < resumeAt; step++) run.next();
-  const arrival = policy.isVisit ? 'linked' : left ? 'back' : keptAside || resumeAt > 0 ? 'lost' : 'new';
+  // A project goes on with the learner's files.
+  const anew = known?.done && !startsAnew && !lesson.project ? 'again' : 'new';
+  const arrival = policy.isVisit ? 'linked' : left ? 'back' : keptAside || resumeAt > 0 ? 'lost' : anew;
   // A file that does not open because of our bug stays, so that a later version can continue from it.
   return { run, seed, known, file: keptAside?.bug === undefined ? file : undefined, left, keptAside, arrival, edit };
 }

@@ -37,6 +37,7 @@ const english = {
   restarted: 'The lesson starts over.',
   comingBack: (percent: number) => `Your cluster is coming back as you left it: ${percent} %`,
   arrival: {
+    again: 'You have already completed this, and that is saved. Now it starts over.',
     back: 'Your cluster is as you left it.',
     linked: 'A link has opened this step. Nothing here is saved, and your own progress stays as it is.',
     lost: 'This is a fresh cluster: the one you left could not be brought back.',
@@ -89,6 +90,7 @@ const spanish: LessonWords = {
   restarted: 'La lección empieza de nuevo.',
   comingBack: (percent) => `Recuperando tu clúster: ${percent} %`,
   arrival: {
+    again: 'Ya completaste esto, y está guardado. Ahora empieza de nuevo.',
     back: 'Tu clúster está tal como lo dejaste.',
     linked: 'Un enlace abrió este paso. Aquí no se guarda nada, y tu progreso queda como estaba.',
     lost: 'Este clúster es nuevo: el que dejaste no se pudo recuperar.',

@@ -75,7 +75,7 @@ describe('a lesson', () => {
 
   test.each<[string, WrittenLesson, object, Partial<OpenLessonOptions>, [string, number]]>([
     ['goes on at its step', repair(), {}, {}, ['lost', 1]],
-    ['begins anew if it was solved', repair(), { done: true }, {}, ['new', 0]],
+    ['begins anew if it was solved', repair(), { done: true }, {}, ['again', 0]],
     ['begins anew for a follower', repair(), {}, { startsAnew: true }, ['new', 0]],
     ['begins anew if its tasks build on each other', sequence(), {}, {}, ['new', 0]],
     ['begins anew if it is a demo', repair({ demo: { commandLines: {} } }), {}, {}, ['new', 0]],
