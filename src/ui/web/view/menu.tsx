@@ -57,6 +57,8 @@ export function Menu({ state: { frame, isEmbedded, plain }, tools = [] }: MenuPr
       ));
   const [task, cluster] = [toolsIn('task'), toolsIn('cluster')];
   const screen = frame.place?.present ? 'talk' : frame.work?.screen === 'exam' ? 'exam' : 'lesson';
+  // An exam's clusters cannot be shared. A task that is opened from the result can.
+  const hasMoment = frame.place?.view !== 'exam' || frame.work?.screen === 'lesson';
   return (
     <Dialog className="menu" title={words.menu} onClose={() => ask(undefined)}>
       <HostContext value={closing}>
@@ -90,8 +92,8 @@ export function Menu({ state: { frame, isEmbedded, plain }, tools = [] }: MenuPr
             {!isEmbedded && (
               <>
                 {stepLink && item(words.stepLink.title, () => ask({ kind: 'stepLink', link: stepLink }))}
-                {item(words.copyLink, () => send({ type: 'shareMoment' }))}
-                {item(words.exportMoment, () => send({ type: 'exportMoment' }))}
+                {hasMoment && item(words.copyLink, () => send({ type: 'shareMoment' }))}
+                {hasMoment && item(words.exportMoment, () => send({ type: 'exportMoment' }))}
                 {item(words.exportProgress, () => send({ type: 'exportProgress' }))}
                 {item(words.import, () => ask({ kind: 'import' }))}
               </>

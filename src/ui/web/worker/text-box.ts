@@ -224,7 +224,9 @@ class TextBox {
 
 /** The name of a temporary file differs between two edits of one object. */
 function draftKeyOf({ path, text }: Editing, machine: string, remote: Remote): string {
-  const place = remote.run()?.id ?? (remote.isInSandbox() ? 'sandbox' : 'exam');
+  const run = remote.run();
+  // The exercises of a series have the same `id`.
+  const place = remote.examTask() ?? run?.extension?.exercise?.id ?? run?.id ?? 'sandbox';
   const file = isAppliedOnClosing(path) ? objectIn(text) || path.replace(/-\d+(?=(\.\w+)?$)/, '') : path;
   return [place, machine, file].join(' ');
 }

@@ -13,6 +13,10 @@ export function remoteOf(tutor: Tutor): Remote {
     shell: () => tutor.shell,
     isInTalk: () => tutor.options.talk !== undefined,
     isInSandbox: () => tutor.model().screen === 'sandbox',
+    examTask() {
+      const task = tutor.model().exam?.openTask?.task;
+      return task && `${task.id} ${task.world.seed}`;
+    },
     hasUnchangedWebsite: () => tutor.sandbox.isUnchangedWebsite,
     adviseOn: (document) => tutor.coach?.adviseOn(document) ?? document,
     keepSandbox() {

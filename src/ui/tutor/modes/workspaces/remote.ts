@@ -16,6 +16,8 @@ export interface Remote {
   /** The sandbox has the first screen's website, and the user has not changed it. */
   hasUnchangedWebsite(): boolean;
   isInTalk(): boolean;
+  /** Names the open task of an exam, with its values. */
+  examTask(): string | undefined;
   /** Saves the sandbox. @returns its name in the sandbox's menu */
   keepSandbox(): string | undefined;
   /** Whether another tutor has saved its own cluster under that name. */
