@@ -153,11 +153,14 @@ export async function serveWeb(...flags: string[]): Promise<string> {
   return (await plainServer.addresses)[0]!;
 }
 
-/** A plain static server. */
-export async function serveFiles(read: (path: string) => string | Buffer) {
+/** A plain static server. With `dropsHtml`, it redirects `x.html` to `x`, as Cloudflare Pages does. */
+export async function serveFiles(read: (path: string) => string | Buffer, { dropsHtml = false } = {}) {
   const types: Record<string, string> = { '.js': 'text/javascript', '.css': 'text/css', '.html': 'text/html' };
   const server = createServer(({ url = '' }, response) => {
-    const path = url.replace(/\?.*/, '').replace(/\/$/, '/index.html');
+    if (dropsHtml && url.endsWith('.html'))
+      return void response.writeHead(308, { location: url.replace(/(index)?\.html$/, '') }).end();
+    const asked = url.replace(/\?.*/, '').replace(/\/$/, '/index.html');
+    const path = dropsHtml && !/\.(html|js|css|json|txt|svg|png|image)$|\/app-/.test(asked) ? `${asked}.html` : asked;
     try {
       const content = read(path);
       response

@@ -311,6 +311,28 @@ inBrowser(
   },
 );
 
+inBrowser('the page works offline on a host that drops .html', VARIATION, async () => {
+  const out = folder();
+  run(['web', '--out', out]);
+  const { address, stop } = await serveFiles((path) => readFileSync(join(out, path)), { dropsHtml: true });
+  const learner = await visit(address, { serviceWorkers: 'allow' });
+  await learner.sees(welcome);
+  await learner.page.evaluate('navigator.serviceWorker.ready.then(() => {})');
+  stop();
+  for (const [path, text] of [
+    ['', welcome],
+    ['en/index.html', welcome],
+    ['en/lessons', 'Pods'],
+    ['docs/keys.es', 'vi y tu propio editor'],
+    ['docs/web.html', 'Offline use'],
+    ['en/learn/first-look', /step 1 of/i],
+  ] as const) {
+    await learner.page.goto('about:blank');
+    await learner.page.goto(address + path);
+    await learner.sees(text);
+  }
+});
+
 inBrowser('the page can be installed from a folder, also after it has changed its address', VARIATION, async () => {
   const address = await serveWeb();
   const learner = await visit('about:blank');
@@ -621,6 +643,36 @@ for (const [lesson, language] of played)
       await expect.poll(stored, { timeout: 30_000 }).toMatch(new RegExp(`${lesson}[^}]*done\\W+true`));
     },
   );
+
+inBrowser('each task of an exam has its own drafts, and the menu has no link to a moment', VARIATION, async () => {
+  const learner = await visit(`${await serveWeb()}#view=exam&path=CKAD`);
+  const { page } = learner;
+  const opensDraftIn = async (task: number) => {
+    await page.getByRole('button', { name: new RegExp(`^Task ${task}\\b`) }).click();
+    await learner.sees(`Cluster ${task} · context`);
+    await page.locator('.prompt textarea').click();
+    await learner.enters('nano mine.yaml');
+    await page.locator('.cm-content').waitFor();
+    return (await learner.screen()).includes('Last time you left changes');
+  };
+  await learner.sees('Practice for CKAD');
+  await learner.press('Enter');
+  await learner.sees('Cluster 1 · context');
+  expect(await opensDraftIn(1)).toBe(false);
+  await page.keyboard.type('kind: Mine');
+  await expect
+    .poll(async () => JSON.stringify(await inStorage(learner, "get('/browser/drafts.json')")))
+    .toContain('Mine');
+  await page.reload();
+  expect(await opensDraftIn(2)).toBe(false);
+  await page.reload();
+  expect(await opensDraftIn(1)).toBe(true);
+  await page.reload();
+  await learner.sees('Cluster 1 · context');
+  await page.getByRole('button', { name: 'Menu', exact: true }).click();
+  const items = await page.locator('dialog.menu').textContent();
+  expect([items?.includes('Export progress'), items?.includes('this moment')]).toEqual([true, false]);
+});
 
 inBrowser('the page asks before a reload only if the running exam cannot be stored', VARIATION, async () => {
   const learner = await visit(`${await serveWeb()}#view=exam&path=CKAD`);

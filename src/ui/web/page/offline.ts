@@ -41,19 +41,26 @@ self.addEventListener('fetch', (event) => {
   // The files of a version never change. The page itself names the newest version, so the network comes first.
   if (path.startsWith('app-'))
     event.respondWith(caches.match(request, { ignoreVary: true }).then((kept) => kept ?? fetch(request)));
-  else if (request.mode === 'navigate' && /^($|index\.html$|(en|es|docs)\/)/.test(path))
-    event.respondWith(newestPage(request, path.replace(/(^|\/)$/, '$1index.html')));
+  else if (request.mode === 'navigate' && /^($|index(\.html)?$|(en|es|docs)\/)/.test(path))
+    event.respondWith(newestPage(request, fileOf(path)));
   else if (/^images\/.*\.image$/.test(path)) event.respondWith(snapshotInTime(request));
 });
+
+/** Some hosts redirect `x.html` to `x`, and `index.html` to its folder. */
+function fileOf(path: string): string {
+  return `${path.replace(/(^|\/)$/, '$1index').replace(/\.html$/, '')}.html`;
+}
 
 async function newestPage(request: Request, path: string): Promise<Response> {
   const asking = fetch(request);
   const answer = await inTime(asking, patienceMs);
   if (answer && answer.status < 500) return answer;
   const kept = await caches.match(path, { cacheName, ignoreVary: true });
+  // A response that was reached by a redirect cannot answer a navigation, but its copy can.
+  if (kept) return new Response(kept.body, kept);
   const link = parseLink(path);
   // The pages of the lessons are not kept: the first page opens any of them.
-  return kept ?? (link.lesson ? Response.redirect(scope + new URL(request.url).search + formatLink(link)) : asking);
+  return link.lesson ? Response.redirect(scope + new URL(request.url).search + formatLink(link)) : asking;
 }
 
 /** Without its snapshot, a lesson runs its setup. `web` may take some seconds to make one. */
