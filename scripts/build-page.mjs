@@ -24,7 +24,7 @@ export async function buildPage(root, outdir, isDev = false) {
       sourcemap: isDev && 'inline',
       format: 'esm',
       // src/host/serve/page/browser-check.ts turns older browsers away.
-      target: ['es2022', 'safari16.4'],
+      target: ['es2022', 'safari16.4', 'chrome117', 'firefox121'],
       legalComments: 'none',
       logLevel: 'warning',
       metafile: true,

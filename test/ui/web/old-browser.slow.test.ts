@@ -16,6 +16,8 @@ inBrowser('each missing feature gets the needed versions in both languages, in p
   for (const removal of [
     "RegExp = new Proxy(RegExp, { construct: (Real, [text, flags]) => new Real(String(text).replace('(?<=a', '(?<#'), flags) })",
     'Worker = function () {}',
+    "CSS.supports = (feature) => !feature.includes(':has')",
+    "CSS.supports = (feature, value) => value !== 'subgrid'",
     'delete window.DecompressionStream',
     'delete Array.prototype.toSorted',
   ]) {

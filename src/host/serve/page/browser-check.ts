@@ -13,7 +13,9 @@ export const browserCheck = `(function () {
     new Worker('', { get type() { hasModuleWorkers = true; return ''; } });
   } catch (error) {}
   try {
-    if (hasModuleWorkers && window.DecompressionStream && [].toSorted && new RegExp('(?<=a)b').test('ab')) return;
+    // Of what the page needs, Firefox got :has() last, Chrome subgrid, and Safari the lookbehind.
+    var hasStyles = CSS.supports('selector(:has(a))') && CSS.supports('grid-template-columns', 'subgrid');
+    if (hasStyles && hasModuleWorkers && window.DecompressionStream && [].toSorted && new RegExp('(?<=a)b').test('ab')) return;
   } catch (error) {}
   var notice = document.createElement('main');
   notice.className = 'page';

@@ -33,7 +33,7 @@ const english = {
   needsScript: 'The Kubernetes cluster runs in your browser, so it needs JavaScript.',
   explanation: 'Read the whole lesson, with its answers and solutions',
   tooOld:
-    'This browser is too old for the tutor, which needs at least Safari 16.4, Chrome or Edge 110, or Firefox 115. On an iPhone or iPad, every browser needs iOS 16.4. Update it, or use another device.',
+    'This browser is too old for the tutor, which needs at least Safari 16.4, Chrome or Edge 117, or Firefox 121. On an iPhone or iPad, every browser needs iOS 16.4. Update it, or use another device.',
   run: 'Run',
   toQuestion: 'Choose an answer',
   expectedCluster: 'Get the expected cluster',
@@ -190,7 +190,7 @@ const spanish: typeof english = {
   needsScript: 'El clúster de Kubernetes corre en tu navegador, así que necesita JavaScript.',
   explanation: 'Lee la lección entera, con sus respuestas y soluciones',
   tooOld:
-    'Este navegador es demasiado antiguo para el tutor, que necesita al menos Safari 16.4, Chrome o Edge 110, o Firefox 115. En un iPhone o iPad, cualquier navegador necesita iOS 16.4. Actualízalo o usa otro dispositivo.',
+    'Este navegador es demasiado antiguo para el tutor, que necesita al menos Safari 16.4, Chrome o Edge 117, o Firefox 121. En un iPhone o iPad, cualquier navegador necesita iOS 16.4. Actualízalo o usa otro dispositivo.',
   run: 'Ejecutar',
   toQuestion: 'Elige una respuesta',
   expectedCluster: 'Usar el clúster esperado',

@@ -43,6 +43,13 @@ export function closeTouchKeyboard(): void {
   if (hasTouchKeyboard()) promptField()?.blur();
 }
 
+/** A wrapped line stays in sight. Safari has `field-sizing` only since 26.2, and Firefox since 152. */
+function growWithText(field: HTMLTextAreaElement | null): void {
+  if (!field || CSS.supports('field-sizing', 'content')) return;
+  field.style.height = '';
+  if (field.value !== '') field.style.height = `${field.scrollHeight}px`;
+}
+
 export function PromptView(props: PromptProps) {
   const { isBusy, isScripted, label, line } = props.prompt;
   return isScripted ? (
@@ -132,6 +139,7 @@ function LineField({ children, handled, prompt, takesFocus }: PromptProps) {
 
   const idleText = isBusy ? '' : words.typeHere;
   const placeholder = waitingLine === '' ? idleText : words.runsNext(waitingLine);
+  useEffect(() => growWithText(field.current));
   return (
     <div className="input">
       {filter && <FieldView {...filter} />}
