@@ -169,6 +169,7 @@ export const EXCEPTIONS: readonly (readonly [folder: string, file: string, reaso
   ['shell/laptop', 'sim/addons/prometheus/promtool.ts', 'promtool also runs on the laptop'],
   ['lessons', 'sim/cluster/copy/secrets.ts', "a demo's Secrets get the placeholders of a dump's"],
   ['lessons', 'sim/sh/parse/parse.ts', "a demo's command ends where the shell would run it"],
+  ['host/nodejs', 'host/outside/editor-home.ts', "the user's editor gets a home like that of their program"],
   ['host/serve', 'sim/k8s/etcd/store/auth.ts', "writes etcd's users into a real snapshot"],
   ['host/dev', 'sim/k8s/apiserver/read/list-options.ts', 'the fuzzer makes up continue tokens'],
 ];

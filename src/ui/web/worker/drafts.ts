@@ -2,7 +2,7 @@
 import type { Files } from '../../../platform/files.ts';
 import { joinPath } from '../../../platform/path.ts';
 import { listOf, text, tuple } from '../../../shell/laptop/sessions/json-shape.ts';
-import { readJson } from '../../tutor/modes/talk/notes/board.ts';
+import { readJson } from '../../tutor/saving/read-json.ts';
 
 export interface Drafts {
   get(key: string): string | undefined;

@@ -6,10 +6,10 @@ import type { TutorOptions } from '../../tutor/app/options.ts';
 import type { ViewModel } from '../../tutor/app/views/view-model.ts';
 import type { LessonRun } from '../../tutor/modes/lesson/open/open-lesson.ts';
 import type { Sandbox } from '../../tutor/modes/sandbox/sandbox.ts';
-import { readJson } from '../../tutor/modes/talk/notes/board.ts';
 import { createEditor } from '../../tutor/prompt/shell/line-editor.ts';
 import { insertLines } from '../../tutor/prompt/shell/scrollback.ts';
 import { isLastMoment } from '../../tutor/saving/clusters/sandbox-files.ts';
+import { readJson } from '../../tutor/saving/read-json.ts';
 import type { Link } from '../site/link.ts';
 
 interface KeptOutput {

@@ -6,7 +6,7 @@ import { dayOf } from '../../../../lessons/skills/memory.ts';
 import type { Skill } from '../../../../lessons/skills/skill.ts';
 import { folderOf, joinPath } from '../../../../platform/path.ts';
 import { listOf, number, text, tuple } from '../../../../shell/laptop/sessions/json-shape.ts';
-import { readJson } from '../talk/notes/board.ts';
+import { readJson } from '../../saving/read-json.ts';
 import type { PracticeOptions } from './options.ts';
 import type { Series } from './series.ts';
 

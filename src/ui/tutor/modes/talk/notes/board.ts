@@ -6,6 +6,7 @@
 import type { Files } from '../../../../../platform/files.ts';
 import { joinPath } from '../../../../../platform/path.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
+import { readJson } from '../../../saving/read-json.ts';
 import { setAside } from '../../../saving/set-aside.ts';
 
 export interface Presentation {
@@ -77,15 +78,6 @@ export function keepRehearsal(files: Files, directory: string, lesson: string, s
 function rehearsals(files: Files, directory: string): Readonly<Record<string, unknown>> {
   const value = readJson(files, joinPath(directory, 'rehearsals.json'));
   return typeof value === 'object' && value !== null ? { ...value } : {};
-}
-
-/** @returns undefined if the file is missing or invalid */
-export function readJson(files: Files, path: string): unknown {
-  try {
-    return JSON.parse(files.read(path) ?? '');
-  } catch {
-    return undefined;
-  }
 }
 
 function isPresentation(value: unknown): value is Presentation {

@@ -22,8 +22,8 @@ import { isRecord } from '../../../../../sim/lib/is-record.ts';
 import { momentName, sandboxDirectory, saveMoment } from '../../../saving/clusters/sandbox-files.ts';
 import { type KeptAside, keepAside } from '../../../saving/clusters/unopened-session.ts';
 import { progressPath } from '../../../saving/progress/progress-file.ts';
+import { readJson } from '../../../saving/read-json.ts';
 import { readOwnFile } from '../../../saving/set-aside.ts';
-import { readJson } from '../notes/board.ts';
 import type { SpentSeconds } from '../notes/talk-clock.ts';
 import type { Progress } from './bookmarks.ts';
 
