@@ -1,4 +1,5 @@
 /** Gives the files in the laptop's home to the cluster, and starts the programs among them. */
+import { HOME, markAsRead } from '../../shell/laptop/home/real-files.ts';
 import { text } from '../../sim/lib/fields.ts';
 import type { PlacedText, Project, ProjectFiles } from '../format/lesson/project.ts';
 import { excerpt } from '../goals/lack.ts';
@@ -74,6 +75,7 @@ async function giveFiles(
   const read = readManifests(files, programs.length > 0);
   if (!read.ok) return read.problem;
   for (const manifest of read.manifests.toSorted((a, b) => rankOf(a) - rankOf(b))) {
+    markAsRead(gateway, HOME + manifest.file);
     const { exitCode, stderr } = await run('kubectl apply -f -', manifest.text);
     if (exitCode !== 0) return refused(manifest, stderr, manifest.objects.map(nameOf).join(' '));
   }

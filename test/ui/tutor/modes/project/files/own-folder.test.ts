@@ -204,6 +204,15 @@ test('an ignored manifest is applied, so `share` asks about it, and an export le
   expect(said).toMatch(/contains these files: cafe.yaml.\n.*left out: secret.yaml.$/);
 });
 
+test("`share` sends what the project has applied and the learner has written, but not the folder's other files", async () => {
+  const tutor = await new Computer().open(folderWith({ 'cafe.yaml': manifest('cafe'), 'notes.txt': 'DUMMY' }));
+  await tutor.type('echo mine > mine.txt');
+  await tutor.type('ls');
+  const { revealed, session } = tutor.cluster.shared();
+  expect(revealed).toMatchObject({ files: ['cafe.yaml', 'mine.txt'], unread: ['notes.txt'] });
+  expect(JSON.stringify(session)).not.toContain('DUMMY');
+});
+
 test('one folder holds the series, and a finished program goes into the last project', async () => {
   const computer = new Computer();
   const folder = folderWith({ 'cafe.yaml': manifest('cafe') });
