@@ -10,13 +10,8 @@ import {
   revealedBy,
   sharedSession,
 } from '../../shell/laptop/sessions/shared-session.ts';
-import type { Crash, World } from '../../sim/cluster/world.ts';
-import { WHERE_TO_REPORT } from '../../sim/lib/project-address.ts';
-
-/** @param repro  how to reproduce it */
-export function crashText({ process, at, error }: Crash, repro: string): string {
-  return `k8s-descompuesto: this is our bug, sorry: ${process} failed ${(at / 1e6).toFixed(3)} s after the cluster was made. Only that process ended: ${error}\nPlease report it ${WHERE_TO_REPORT} with what makes it happen again: ${repro}\n`;
-}
+import type { World } from '../../sim/cluster/world.ts';
+import { crashText } from './crash-text.ts';
 
 /** A crash leaves no time to ask, so inputs that may hold the text of a private file or of a real cluster are left out. */
 export function reproOf(world: World): string {

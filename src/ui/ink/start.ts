@@ -2,7 +2,7 @@
 
 import type { OutsideEditor } from '../../platform/outside-editor.ts';
 import type { Platform } from '../../platform/platform.ts';
-import { crashText } from '../cluster/crash-report.ts';
+import { crashText } from '../cluster/crash-text.ts';
 import { bugReporter, bugStatus } from '../tutor/app/medium/bug-report.ts';
 import type { TutorOptions } from '../tutor/app/options.ts';
 import { until } from '../tutor/modes/workspaces/remote.ts';
