@@ -173,7 +173,7 @@ test('a day continues after quitting, passes over what cannot be proved, and end
   first.close();
 
   const second = await home.open('practice');
-  await second.sees('Title three');
+  await second.sees(/Title three.* 3\/3 · /);
   await second.run('hint');
   await second.sees('Think of ConfigMaps.');
   await expectNoOffer(second);
@@ -185,7 +185,7 @@ test('a day continues after quitting, passes over what cannot be proved, and end
   );
   expect(second.screen()).not.toContain('Skill pods');
   expect(home.progress().lessons).toEqual({});
-  expect(readdirSync(home.folder)).toEqual(['progress.json', 'progress.json.bak']);
+  expect(readdirSync(home.folder)).toEqual(['practice.json', 'progress.json', 'progress.json.bak']);
   await second.run('');
   expect(second.tutor.state.lesson?.id).toBe('first-look');
   expect([first.bug(), second.bug()]).toEqual([undefined, undefined]);
@@ -261,7 +261,7 @@ test('a repair from the incidents keeps whole commands out of its hints', VARIAT
   await app.run('skip');
   await app.sees('Skipped');
   expect(home.results()).toEqual(['repair-ingress-exact skipped']);
-  expect(readdirSync(home.folder)).toEqual(['progress.json', 'progress.json.bak']);
+  expect(readdirSync(home.folder)).toEqual(['practice.json', 'progress.json', 'progress.json.bak']);
 });
 
 test('with nothing to practise, one sentence says what to do', VARIATION, async () => {

@@ -112,7 +112,7 @@ export class PracticeSeries {
   async #play(sitting: Sitting, { begin, isRefused, lesson, planned }: ProvedExercise): Promise<LessonRun> {
     const { done, series } = sitting;
     const { nowMs, open } = this.#options;
-    if (done.length === 0) keepBegun(this.#options, sitting);
+    keepBegun(this.#options, { ...sitting, plan: sitting.plan.filter(({ id }) => !this.#proofs.unproved.has(id)) });
     sitting.open = await open(lesson, {
       begin: async () => begin(this.#shellOptions),
       extension: new OpenExercise(planned, this.#frameOf(sitting, planned)),
