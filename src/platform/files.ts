@@ -16,8 +16,8 @@ export interface Files {
   save(path: string, text: string, isPrivate?: boolean): SaveProblem | undefined;
   /** Runs an action that reads and then saves this file, while other programs wait with theirs. Undefined where no other program changes files. */
   readonly whileLocked?: <Result>(path: string, action: () => Result) => Result;
-  /** Stores again what could not be stored. Only on a platform where `save` returns before the file is stored. */
-  readonly flush?: () => void;
+  /** Stores again what could not be stored. Only on a platform where `save` returns before the file is stored. @returns whether all files are stored */
+  readonly flush?: () => Promise<boolean>;
   /** @returns true on success */
   rename(from: string, to: string): boolean;
   /** Deletes a file, or a folder with its contents. Errors are ignored. */

@@ -55,7 +55,7 @@ test('a fault can be injected from the menu, explained, rewound, forked and shar
   expect(await app.ended()).toMatchObject({ status: 0, restored: true });
 
   const sandbox = join(home, 'k8s-descompuesto/sandbox');
-  const [saved = ''] = readdirSync(sandbox);
+  const saved = readdirSync(sandbox).find((name) => name.startsWith('single-0-')) ?? '';
   const again = open(['--lang', 'es', '--state', join(sandbox, saved)], home);
   await again.sees('parado', 60_000);
   again.enters('radiografía node/node-1');
@@ -79,12 +79,12 @@ test('after quitting, the cluster is offered in the menu at the next start', {
   const again = open([], home);
   await again.sees('Sandbox', 60_000);
   again.type('s');
-  await again.sees('Your last cluster was kept', 20_000);
+  await again.sees('Your earlier clusters are kept', 20_000);
   again.enters('menu');
-  await again.sees('Open: last-cluster');
+  await again.sees(/Open: single +\w{3} \d+, \d{4}/);
   for (let i = 0; i < 12; i++) again.press('down');
   again.press('enter');
-  await again.sees('This is the moment that was saved', 60_000);
+  await again.sees('This is your cluster, as you left it', 60_000);
   again.type('kubectl get configmap mine\r');
   await again.sees(/mine +1 /, 20_000);
 });

@@ -48,6 +48,8 @@ export interface TerminalUser {
   readonly hasEnded: boolean;
   /** Exit status or signal, and whether the terminal was restored. */
   ended(): Promise<{ status: number; restored: boolean; screen: string }>;
+  /** Closes the terminal, as a window does. Only the system tells the program. */
+  close(): void;
   stop(): Promise<void>;
 }
 
@@ -171,6 +173,8 @@ export function openTerminal(
       await until(isRestored, 1_000, () => '').catch(() => undefined);
       return { status: status ?? -1, restored: isRestored(), screen: screenText(terminal) };
     },
+    // node-pty's own `destroy` would also send the signal.
+    close: () => (child as unknown as { _socket: { destroy(): void } })._socket.destroy(),
     stop: async () => {
       if (status === undefined) child.kill('SIGKILL');
       // Wait for the exit event: if it arrives after the test thread has ended, the whole test run crashes.

@@ -3,6 +3,7 @@
 import { basename, delimiter, dirname, join, resolve, sep } from 'node:path';
 import { quotePath } from '../../platform/path.ts';
 import type { Language } from '../../sim/lib/language.ts';
+import type { SandboxPlace } from '../../ui/tutor/modes/sandbox/sandbox.ts';
 import { decideLanguage } from '../../ui/words/decide-language.ts';
 import { chosenLanguage } from './chosen-language.ts';
 import type { CommandContext } from './command.ts';
@@ -26,11 +27,41 @@ export function lastingWords(parsed: Parsed, demo?: string): string[] {
   const cluster = demo === undefined ? undefined : values.get('cluster');
   return [
     ...(demo === undefined ? project : ['learn', quotePath(resolve(demo))]),
-    ...(cluster === undefined ? [] : [`--cluster ${quotePath(/[./\\]/.test(cluster) ? resolve(cluster) : cluster)}`]),
+    ...(cluster === undefined ? [] : [clusterWords(cluster)]),
     ...run,
     ...['files', 'lessons', 'examples'].flatMap(folders),
     ...screen.map((flag) => `--${flag}`),
   ];
+}
+
+/**
+ * @param lasting  the `lastingWords` of the command line
+ * @param given    the flags of the command line that have chosen the sandbox's first cluster
+ * @returns        the words that open the sandbox's cluster again, with its folder
+ */
+export function sandboxWords(
+  { folder, newCluster, path }: SandboxPlace,
+  lasting: readonly string[],
+  given: readonly string[],
+): string[] {
+  const named = newCluster === undefined ? given : newCluster === 'website' ? [] : [clusterWords(newCluster)];
+  return [
+    ...(path === undefined ? named : [`--state ${quotePath(path)}`]),
+    ...(folder === undefined ? [] : [`--files ${quotePath(folder)}`]),
+    ...lasting.filter((word) => /^--(lessons |examples |screen-reader$|no-alt-screen$)/.test(word)),
+  ];
+}
+
+/** @returns the flags of this command line that choose a new cluster */
+export function givenClusterWords({ switches, values }: Parsed): string[] {
+  const cluster = values.get('cluster');
+  return cluster === undefined
+    ? []
+    : [clusterWords(cluster), ...(switches.has('with-secrets') ? ['--with-secrets'] : [])];
+}
+
+function clusterWords(cluster: string): string {
+  return `--cluster ${quotePath(/[./\\]/.test(cluster) ? resolve(cluster) : cluster)}`;
 }
 
 /**

@@ -1,13 +1,19 @@
 /** Creates the tutor's first cluster for `--cluster` and `--state`. */
 
+import { resolve } from 'node:path';
 import { bootedWorld, bootUntilReady } from '../../shell/boot/booted-world.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../sim/cluster/world.ts';
 import type { Language } from '../../sim/lib/language.ts';
 import type { TutorOpening } from '../../ui/tutor/app/set-up.ts';
+import { sandboxDirectory } from '../../ui/tutor/saving/clusters/sandbox-files.ts';
+import { readOwnSandbox, startOfSaved } from '../../ui/tutor/saving/clusters/saved-sandbox.ts';
+import { progressPath } from '../../ui/tutor/saving/progress/progress-file.ts';
+import { progressDirectory } from '../nodejs/state-folder.ts';
 import { clusterFromFlags } from './cluster-flags.ts';
 import type { CommandContext } from './command.ts';
 import type { Parsed } from './flags.ts';
-import { openGivenSession, type Refusal } from './saved-session.ts';
+import { isSharedText, openGivenSession, type Refusal } from './saved-session.ts';
+import { idleFlags, madeFromOf } from './state-flags.ts';
 
 const defaultSeed = 1;
 const maxWorkersTried = 50;
@@ -27,9 +33,20 @@ export async function openNamed(parsed: Parsed, context: CommandContext): Promis
 
 export async function openMoment(
   path: string,
+  parsed: Parsed,
   language: Language,
   context: CommandContext,
-): Promise<TutorOpening | Refusal> {
+): Promise<TutorOpening | Refusal | string> {
+  const { environment, platform } = context;
+  const file = isSharedText(path) ? undefined : resolve(path);
+  const own =
+    file === undefined
+      ? undefined
+      : readOwnSandbox(platform.files, sandboxDirectory(progressPath(progressDirectory(environment))), file);
   const opened = await openGivenSession(path, context, language);
-  return opened.ok ? { world: opened.world, continued: opened.continued, lost: opened.lost, isOld: true } : opened;
+  if (!opened.ok) return opened;
+  const [contrary] = idleFlags(parsed, opened.world, madeFromOf(opened.session)).contrary;
+  if (contrary !== undefined) return `${contrary} does not fit the saved cluster of --state; leave one of them out.`;
+  const start = await startOfSaved(platform, opened, file, own);
+  return { ...start, folder: platform.sharedFolder ?? start.folder };
 }

@@ -35,6 +35,7 @@ export function openDevice(options: DeviceOptions, first: (width: number, height
   let isEntered = false;
   let hasMouse = false;
   let isHandedOver = false;
+  let isExiting = false;
 
   const enter = (then: string) => {
     isEntered = true;
@@ -52,6 +53,8 @@ export function openDevice(options: DeviceOptions, first: (width: number, height
     writeNow(output);
     onOutput?.(output);
   };
+  /** Restoring a closed terminal is another error. A second exit would skip the later exit listeners, which save the learner's work. */
+  const hangUp = () => isExiting || options.onSignal(129);
   const suspend = () => {
     // Windows cannot suspend a process.
     if (process.platform === 'win32') return;
@@ -70,11 +73,14 @@ export function openDevice(options: DeviceOptions, first: (width: number, height
   stdin.on('data', (text: string) => onTyped(text));
   // stdin is paused after a question on the command line.
   stdin.resume();
-  stdin.on('end', () => options.onSignal(129));
-  stdin.on('error', () => options.onSignal(129));
-  stdout.on('error', () => options.onSignal(129));
+  stdin.on('end', hangUp);
+  stdin.on('error', hangUp);
+  stdout.on('error', hangUp);
   stdout.on('resize', () => onResize());
-  process.on('exit', leave);
+  process.on('exit', () => {
+    isExiting = true;
+    leave();
+  });
   for (const signal of endingSignals) {
     process.on(signal, () => {
       leave();

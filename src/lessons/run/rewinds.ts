@@ -30,10 +30,14 @@ export function watchRewinds(world: World): () => Rewind | undefined {
   };
 }
 
+/** The log names it as the command of the inputs with which `undo` writes the learner's texts again. */
+export const KEPT_BY_UNDO = '--undo';
+
 /** Whether `undo` stops at the command that has made this input. */
 export function isUndoable(logged: LoggedInput): boolean {
   const { input, command } = logged;
-  return isChange(input) && !isCacheWrite(input) && !isGivenFile(logged) && command?.program === undefined;
+  const isByTutor = isGivenFile(logged) || command?.line === KEPT_BY_UNDO;
+  return isChange(input) && !isCacheWrite(input) && !isByTutor && command?.program === undefined;
 }
 
 /** A copy of the world at an earlier moment. */

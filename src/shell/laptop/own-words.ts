@@ -24,6 +24,7 @@ const english = {
     kustomize: 'Type `kubectl kustomize DIR` or `kubectl apply -k DIR`.',
     tcpdump: 'To follow a request from a pod, hop by hop, type `why --from POD URL`.',
   },
+  editKept: (name: string, copy: string) => `${name} follows your real folder again, so your edit is kept as ${copy}.`,
   images: {
     standIns: (names: string) =>
       `these images are not simulated, so each runs as a stand-in that only answers HTTP: ${names}.`,
@@ -102,6 +103,7 @@ const spanish: typeof english = {
     kustomize: 'Escribe `kubectl kustomize DIR` o `kubectl apply -k DIR`.',
     tcpdump: 'Para seguir una petición desde un pod, salto por salto, escribe `why --from POD URL`.',
   },
+  editKept: (name, copy) => `${name} vuelve a seguir a tu carpeta real, así que tu edición se conserva como ${copy}.`,
   images: {
     standIns: (names) =>
       `estas imágenes no están simuladas, así que cada una corre como un sustituto que solo responde HTTP: ${names}.`,

@@ -65,5 +65,6 @@ function firstModel(
     unfinishedIncidents: unfinishedIncidents(progress),
     progressPath: progressPath(directory),
     savedMoments: () => [],
+    sandboxPath: () => undefined,
   };
 }

@@ -1,5 +1,10 @@
 /** Time as text. */
 
+import type { Language } from '../../sim/lib/language.ts';
+
+/** Creating one is slow, and a list has many dates. */
+const dateFormats: Partial<Record<Language, Intl.DateTimeFormat>> = {};
+
 /** @returns for example `0:01:23.4` */
 export function formatTime(atUs: number, hasTenths: boolean): string {
   const seconds = Math.floor(atUs / 1_000_000);
@@ -28,4 +33,14 @@ export function formatDuration(us: number): string {
 /** @returns real time that is left, rounded up to seconds, such as `1:59:30` */
 export function formatCountdown(leftMs: number): string {
   return formatTime(Math.ceil(leftMs / 1_000) * 1_000_000, false);
+}
+
+/** @returns a real date in the user's time zone, such as `Jan 8, 2027, 19:44` */
+export function formatDate(epochMs: number, language: Language): string {
+  dateFormats[language] ??= new Intl.DateTimeFormat(language, {
+    dateStyle: 'medium',
+    timeStyle: 'short',
+    hourCycle: 'h23',
+  });
+  return dateFormats[language].format(epochMs);
 }

@@ -4,9 +4,9 @@ import { delimiter, join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { rememberLanguage } from '../../../src/host/cli/chosen-language.ts';
 import { settle } from '../../../src/host/cli/commands/tutor.ts';
-import { commands } from '../../../src/host/cli/commands.ts';
+import { commands, tutorCommand } from '../../../src/host/cli/commands.ts';
 import { parseFlags } from '../../../src/host/cli/flags.ts';
-import { lastingWords, returnCommand } from '../../../src/host/cli/return-command.ts';
+import { givenClusterWords, lastingWords, returnCommand, sandboxWords } from '../../../src/host/cli/return-command.ts';
 import { createNodePlatform } from '../../../src/host/nodejs/platform.ts';
 import { progressDirectory } from '../../../src/host/nodejs/state-folder.ts';
 import { quotePath } from '../../../src/platform/path.ts';
@@ -18,7 +18,7 @@ function contextWith(more: Record<string, string> = {}, isTTY = true) {
 }
 
 function parsed(name: string, ...words: string[]) {
-  const result = parseFlags(commands.find((command) => command.name === name)!.flags, words, 1);
+  const result = parseFlags((commands.find((command) => command.name === name) ?? tutorCommand).flags, words, 1);
   if (!result.ok) throw new Error(result.message);
   return result.parsed;
 }
@@ -59,6 +59,16 @@ test.each([
 ])('after %s, the command to come back with is %s', (script, command) => {
   const PATH = ['/cache/_npx/1/node_modules/.bin', '/usr/bin', '/npm'].join(delimiter);
   expect(returnCommand(script, [], 'en', contextWith({ PATH }))).toBe(command);
+});
+
+test.each([
+  [{ path: '/state/app.k8sd', folder: '/app' }, '--state /state/app.k8sd --files /app --screen-reader'],
+  [{ folder: '/app' }, '--cluster lab --files /app --screen-reader'],
+  [{ newCluster: 'ha' }, '--cluster ha --screen-reader'],
+  [{ newCluster: 'website' }, '--screen-reader'],
+])('the sandbox at %j opens again with %s', (place, words) => {
+  const flags = parsed('', '--files', '/other', '--cluster', 'lab', '--screen-reader');
+  expect(sandboxWords(place, lastingWords(flags), givenClusterWords(flags)).join(' ')).toBe(words);
 });
 
 test('that command keeps the folders, the screen reader, and a language that is not remembered', () => {

@@ -12,6 +12,7 @@ import { copiedFilesIn } from '../../../src/shell/laptop/home/real-files.ts';
 import { sessionFromText } from '../../../src/shell/laptop/sessions/session-text.ts';
 import { NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import { History } from '../../../src/ui/cluster/time/history.ts';
+import { WorldProvider } from '../../../src/ui/tutor/live-cluster/provider.ts';
 import { folderWith, writeInto } from '../../support/folders.ts';
 import { has } from '../../support/tools.ts';
 
@@ -44,6 +45,35 @@ test('changes on disk show at the next command, and those on the laptop stay', a
   expect(await run('cat a b new; test -e gone || test -x "my dir/run.sh" || echo no')).toBe('22\nmine\n3\nno\n');
   rmSync(folder, { recursive: true });
   expect([await run('cat a'), await run('cat a')]).toEqual([expect.stringMatching(/does not exist.*\n22\n$/), '22\n']);
+});
+
+test('an edit on the laptop survives a new shell, and a change or removal of its real file', async () => {
+  const folder = folderWith({ same: '1\n', changed: '1\n', gone: '1\n', read: '1\n' });
+  const { run, world } = open(folder);
+  await run('cat read; for name in same changed gone later; do echo mine > $name; done');
+  for (const name of ['changed', 'later', 'read']) writeFileSync(join(folder, name), '22\n');
+  const again = open(folder, world);
+  expect(await again.run('true')).toMatch(
+    /changed follows your real folder again, so your edit is kept as changed.mine-1/,
+  );
+  writeFileSync(join(folder, 'fresh'), '1\n');
+  await again.run('echo mine > fresh');
+  rmSync(join(folder, 'fresh'));
+  await again.run('true');
+  const texts =
+    'changed:22 changed.mine-1:mine fresh.mine-1:mine gone:mine later:22 later.mine-1:mine read:22 same:mine';
+  expect(await again.run('echo $(grep . *)')).toBe(`${texts}\n`);
+});
+
+test('undo keeps an edit of a file that the same command has copied', async () => {
+  const { gateway, shell, world } = enter(booted.fork(), { sharedFolder: openSharedFolder(folderWith({ a: '1\n' })) });
+  const cluster = new WorldProvider({ world, gateway, openShell: () => shell, speed: 1, earliestUs: world.now });
+  let output = '';
+  const type = (line: string) => cluster.shell().run(line, (text) => (output += text), new AbortController().signal);
+  await type('echo mine > a');
+  cluster.undo();
+  await type('grep . *');
+  expect(output).toBe('a:1\na.undone-1:mine\n');
 });
 
 test('going back in time keeps the files, and their copy is nothing to undo', async () => {

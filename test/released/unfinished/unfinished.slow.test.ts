@@ -18,7 +18,6 @@ import type { LessonRun } from '../../../src/ui/tutor/modes/lesson/open/open-les
 import { progressIn, stepsOfBeats } from '../../../src/ui/tutor/modes/talk/player/resume.ts';
 import { readTalk } from '../../../src/ui/tutor/modes/talk/player/saved-talk.ts';
 import { scriptOf } from '../../../src/ui/tutor/modes/talk/script/beats.ts';
-import { keepLastAside } from '../../../src/ui/tutor/saving/clusters/unopened-session.ts';
 import { builtPlatform } from '../../ui/tutor/built-platform.ts';
 
 const unpacked = (name: string) => gunzipSync(readFileSync(join(import.meta.dirname, name))).toString();
@@ -196,18 +195,4 @@ describe('an interrupted talk', { timeout: 60_000 }, () => {
     expect(message).toMatch(/has its cluster as talk\. Wrong: progress\.beat\.$/);
     expect(await hasConfigMap(state('sandbox/talk.k8sd'))).toBe(true);
   });
-});
-
-test.each([
-  ['can be opened stays', LESSON, ['last-cluster.k8sd']],
-  ['is damaged is set aside', LESSON.slice(0, 9_000), ['last-cluster.k8sd.damaged-1']],
-  [
-    'is newer is kept for that version',
-    LESSON.replace('"version":2', '"version":9'),
-    ['last-cluster.k8sd.newer-1', 'newer-cluster.k8sd'],
-  ],
-])('a last cluster of the sandbox that %s', (_, text, names) => {
-  platform.files.save(state('sandbox/last-cluster.k8sd'), text);
-  keepLastAside(platform.files, state('sandbox'));
-  expect(readdirSync(state('sandbox'))).toEqual(names);
 });

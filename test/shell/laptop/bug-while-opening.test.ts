@@ -6,12 +6,9 @@ import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { runWords } from '../../../src/host/cli/main.ts';
 import { createNodePlatform } from '../../../src/host/nodejs/platform.ts';
-import { sessionFromJson } from '../../../src/shell/laptop/sessions/session-text.ts';
-import { tryToOpen } from '../../../src/shell/laptop/sessions/try-session.ts';
 import { SIMULATOR_ID } from '../../../src/sim/cluster/world.ts';
 import { aboutArrival } from '../../../src/ui/tutor/modes/lesson/open/arrival.ts';
 import { readTalk } from '../../../src/ui/tutor/modes/talk/player/saved-talk.ts';
-import { keepLastAside } from '../../../src/ui/tutor/saving/clusters/unopened-session.ts';
 import { openTutor } from '../../ui/ink/open-tutor.ts';
 
 const released = (name: string) =>
@@ -79,14 +76,4 @@ test('a talk starts again, and does not save over the file', async () => {
   await vi.waitFor(reachCommand, { interval: 300, timeout: 120_000 });
   await new Promise((resolve) => setTimeout(resolve, 300));
   expect(readFileSync(state('talk.json'), 'utf8')).toBe(TALK);
-});
-
-test("the sandbox's last cluster stays, and gets a copy that the next one does not replace", async () => {
-  writeFileSync(state('sandbox/last-cluster.k8sd'), LESSON);
-  const opened = await tryToOpen(sessionFromJson(LESSON), { keyFolder: { files: platform.files, directory: state() } });
-  expect(opened.ok || keepLastAside(platform.files, state('sandbox'), opened)).toMatchObject({
-    bug: 'TypeError: not iterable',
-    moment: 'unopened-cluster',
-  });
-  expect(readdirSync(state('sandbox'))).toEqual(['last-cluster.k8sd', 'unopened-cluster.k8sd']);
 });

@@ -273,6 +273,8 @@ export function fakeProvider(): ClusterProvider & { view: ClusterView } {
     },
     undo: () => undefined,
     history: {
+      commands: [],
+      changeCount: 0,
       marks: () => [
         { atUs: 12_000_000, kind: 'command', subject: '', what: 'kubectl apply -f web.yaml' },
         { atUs: 20_000_000, kind: 'fault', subject: '', what: 'power node-2' },
@@ -537,6 +539,7 @@ export function fakeModel(changes: Partial<TutorState> = {}, model: Partial<Term
     terminal: { scrollback, editor, prompt: 'laptop:~$ ', place: laptopPlace, isBusy: false },
     progressPath: '/home/you/.local/state/k8s-descompuesto',
     savedMoments: () => [],
+    sandboxPath: () => undefined,
     ...model,
   };
 }

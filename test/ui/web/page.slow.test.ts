@@ -401,14 +401,13 @@ inBrowser(
       await tab.page.getByRole('heading', { name: 'Sandbox' }).waitFor();
       await tab.enters(`kubectl create configmap ${name}`);
       await tab.sees(`configmap/${name} created`);
-      await expect.poll(() => tab.page.url(), { timeout: 60_000 }).toMatch(/#saved=last-cluster$/);
+      await expect.poll(() => tab.page.url(), { timeout: 60_000 }).toMatch(/#saved=small(-2)?$/);
     };
     await create(first, 'from-a');
     const second = visitorOf(await first.page.context().newPage());
     await second.page.goto(`${address}#view=sandbox`);
     await create(second, 'from-b');
-    await first.sees("is in the sandbox's menu as last-cluster-2.");
-    await expect.poll(() => first.page.url(), { timeout: 60_000 }).toContain('#saved=last-cluster-2');
+    expect([first, second].map(({ page }) => new URL(page.url()).hash)).toEqual(['#saved=small', '#saved=small-2']);
     for (const [tab, own, other] of [
       [first, 'from-a', 'from-b'],
       [second, 'from-b', 'from-a'],
@@ -462,7 +461,7 @@ inBrowser('a bad link or import gets one sentence, and the tutor goes on', VARIA
   await learner.sees('This moment is damaged');
 });
 
-inBrowser('a last cluster that is damaged is set aside, not overwritten', VARIATION, async () => {
+inBrowser('a saved cluster that is damaged is named, and stays as it is', VARIATION, async () => {
   const address = await serveWeb();
   const learner = await visit(address);
   await isMoving(learner);
@@ -470,8 +469,8 @@ inBrowser('a last cluster that is damaged is set aside, not overwritten', VARIAT
   const file = { text: '{"format":"k8s-descompuesto-session","version":2,"seed":1,"spec":null}', changedAtMs: 1 };
   await inStorage(learner, `put(${JSON.stringify(file)}, '${path}')`);
   await learner.page.goto(`${address}?again#saved=last-cluster`);
-  await learner.sees('is kept as last-cluster.k8sd.damaged-1. Wrong: spec.');
-  await expect.poll(() => inStorage(learner, `get('${path}.damaged-1')`)).toEqual(file);
+  await learner.sees('This moment is damaged: spec is missing or wrong.');
+  await expect.poll(() => inStorage(learner, `get('${path}')`)).toEqual(file);
 });
 
 inBrowser('an embedded lesson tells its course page when it is opened and solved, and cannot be left', async () => {

@@ -10,6 +10,7 @@ import { createTheme, decideAscii, decideColour, type Theme } from '../../../ui/
 import { bugReporter } from '../../../ui/tutor/app/medium/bug-report.ts';
 import type { SetUpTutor, TutorOpening } from '../../../ui/tutor/app/set-up.ts';
 import { textFor } from '../../../ui/tutor/app/text/text.ts';
+import type { Remote } from '../../../ui/tutor/modes/workspaces/remote.ts';
 import { decideLanguage } from '../../../ui/words/decide-language.ts';
 import { firstFrameVariable } from '../../dev/bench/first-frame-variable.ts';
 import { createOutsideEditor } from '../../nodejs/outside-editor.ts';
@@ -19,7 +20,7 @@ import { type CommandContext, type CommandRun, complain, exitStatus } from '../c
 import type { Parsed } from '../flags.ts';
 import { lessonRootsOf } from '../lesson-roots.ts';
 import { wholeNumber } from '../numbers.ts';
-import { lastingWords, returnCommand } from '../return-command.ts';
+import { givenClusterWords, lastingWords, returnCommand, sandboxWords } from '../return-command.ts';
 
 /** The settings from flags and environment variables, validated. */
 export type Settled =
@@ -43,6 +44,8 @@ export type Settled =
 interface Opening extends TutorOpening {
   /** File for the asciicast of `--record`. */
   readonly recording?: string | undefined;
+  /** The flags that have chosen `world`. */
+  readonly clusterWords?: readonly string[];
   /** Draws the screen that is shown while the tutor loads. */
   readonly first?: ((width: number, height: number) => string[]) | undefined;
 }
@@ -65,11 +68,11 @@ export const runTutor: CommandRun = async (parsed, context) => {
   const { openMoment, openNamed } = await import('../sandbox-world.ts');
   const opened = await (state === undefined
     ? openNamed(parsed, context)
-    : openMoment(state, settled.language, context));
+    : openMoment(state, parsed, settled.language, context));
   if (typeof opened === 'string') return complain(context, opened, exitStatus.usage);
   return 'message' in opened
     ? complain(context, opened.message, exitStatus.failed)
-    : openTutor(settled, context, opened);
+    : openTutor(settled, context, { ...opened, clusterWords: givenClusterWords(parsed) });
 };
 
 export function settle(parsed: Parsed, context: CommandContext): Settled {
@@ -108,17 +111,16 @@ export async function openTutor(
   const { environment, platform } = context;
   const outside = createOutsideEditor(progressDirectory(environment), environment);
   let app: TerminalApp | undefined;
+  let ending: { readonly tutor: SetUpTutor; readonly isSaved: boolean } | undefined;
   const load = async () => {
     const tutor = await setUp(settled, context, opening, outside);
     platform.program.onExit((status) => {
-      const isSaved = tutor.close(status === exitStatus.bug);
-      const hasAudience = opening.isAuto || app?.tutor.options.talk !== undefined;
-      if (isSaved && status === exitStatus.good && !hasAudience) sayFarewell(tutor, settled, context);
+      ending = { tutor, isSaved: tutor.close(status === exitStatus.bug) };
     });
     return tutor;
   };
-  if (settled.isPlain) await openPlainTutor(await load(), outside);
-  else
+  const plain = settled.isPlain ? await openPlainTutor(await load(), outside) : undefined;
+  if (!plain)
     app = await startTutor({
       platform,
       theme: themeFor(environment),
@@ -135,26 +137,35 @@ export async function openTutor(
       lessonWaitMs,
       setUp: load,
     });
+  // This listener comes last, because the farewell names the file in which the sandbox was saved.
+  platform.program.onExit((status) => {
+    const hasAudience = opening.isAuto || app?.tutor.options.talk !== undefined;
+    const sandbox = (plain ?? app?.tutor)?.sandbox;
+    if (!ending?.isSaved || sandbox?.problem || status !== exitStatus.good || hasAudience) return;
+    const lasting = settled.lastingWords ?? [];
+    const isSandbox = sandbox?.wasOpenedLast || opening.world !== undefined;
+    const words = sandbox && isSandbox ? sandboxWords(sandbox.place, lasting, opening.clusterWords ?? []) : lasting;
+    sayFarewell(ending.tutor, words, context);
+  });
   return new Promise<number>(() => {});
 }
 
-function sayFarewell(tutor: SetUpTutor, settled: Settled & { ok: true }, context: CommandContext): void {
-  const lasting = settled.lastingWords ?? [];
+function sayFarewell(tutor: SetUpTutor, lasting: readonly string[], context: CommandContext): void {
   // `exam` takes neither a project nor large print. The first screen leads to the exam too.
-  const takesSubcommand = !lasting.some((word) => /^(learn$|--files |--run |--large$)/.test(word));
+  const takesSubcommand = !lasting.some((word) => /^(learn$|--(cluster|files|run|state) |--large$)/.test(word));
   const lines = tutor.farewell((language, subcommand) =>
     returnCommand(process.argv[1] ?? '', takesSubcommand ? [...subcommand, ...lasting] : lasting, language, context),
   );
   if (lines.length > 0) context.stdout.write(`\n${lines.join('\n')}\n`);
 }
 
-async function openPlainTutor(tutor: SetUpTutor, outside: OutsideEditor): Promise<void> {
+async function openPlainTutor(tutor: SetUpTutor, outside: OutsideEditor): Promise<Remote> {
   const { language } = tutor;
   outside.tell = (problem, command) => {
     process.stdout.write(`${textFor(language).outsideEditor[problem](command)}\n`);
   };
   const { startPlainTutor } = await import('../../../ui/plain/plain.ts');
-  await startPlainTutor({
+  return startPlainTutor({
     ...tutor,
     onBug: bugReporter(tutor.platform.program, () => undefined),
   });

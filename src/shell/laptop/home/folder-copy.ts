@@ -1,4 +1,5 @@
 /** The folder of `--files` in `shell` and the sandbox, and that of a demo. Nothing is written back, and the unknown images that its files name run as stand-ins. */
+import { copyPathOf } from '../../../platform/path.ts';
 import type { ReadOnlyFolder } from '../../../platform/shared-folder.ts';
 import {
   EXPECTED_STAND_INS,
@@ -7,12 +8,13 @@ import {
   unknownRepositoryOf,
 } from '../../../sim/cluster/observe/images.ts';
 import { withoutByteOrderMark } from '../../../sim/lib/bytes.ts';
+import { cleanText } from '../clean-text.ts';
 import type { Gateway } from '../gateway.ts';
 import { ownWords } from '../own-words.ts';
 import type { SessionMemory } from '../session-memory.ts';
 import { describeFolderNotice, FolderReader } from './folder-reader.ts';
 import { nameList } from './name-list.ts';
-import { injectCopy } from './real-files.ts';
+import { HOME, injectCopy, isFolderCopy, isListed } from './real-files.ts';
 
 /** Each name is compared with the whole catalogue. */
 const MAX_IMAGES = 500;
@@ -41,13 +43,12 @@ export class FolderCopy {
     this.#memory = memory;
     home.onText = (text) => this.#findImages(text);
     this.#isDemo = script !== undefined;
+    if (!this.#isDemo) home.onReplace = (name, text) => this.#keepEdit(name, text);
     let isFirst = true;
     home.sync = () => {
       const files = reader.read();
-      if (isFirst && script !== undefined) {
-        home.takeOverCopies(files);
-        this.#findImages(script);
-      }
+      if (isFirst) home.takeOverCopies(files);
+      if (isFirst && script !== undefined) this.#findImages(script);
       isFirst = false;
       home.copyChanged(files);
       // A rewind may have shortened the list.
@@ -64,6 +65,26 @@ export class FolderCopy {
         ? [ownWords(language).images.standIns(nameList(names, language, MAX_NAMED))]
         : [];
     return [...this.#sentences.splice(0), ...standIns].map((sentence) => `k8s-descompuesto: ${sentence}\n`).join('');
+  }
+
+  /** The folder never gets an edit that was made on the laptop, so a change of the real file must not destroy it. */
+  #keepEdit(name: string, content: string): void {
+    const { world } = this.#gateway;
+    const copied = world.inputs.findLast(
+      (each) => each.input.type === 'write-file' && each.input.path === HOME + name && isFolderCopy(each),
+    )?.input;
+    // A cluster that continues from its saved state has no such input. There, only a file that no command has touched is surely unchanged.
+    const isUnchanged =
+      copied?.type === 'write-file'
+        ? copied.content === content
+        : isListed(world, 'copied', name) && !isListed(world, 'read', name);
+    if (isUnchanged) return;
+    const laptop = world.kernel.state.hosts.get('laptop');
+    const path = copyPathOf(HOME + name, 'mine', content, (each) => laptop?.files.get(each)?.content);
+    injectCopy(this.#gateway, { type: 'write-file', host: 'laptop', path, content });
+    this.#sentences.push(
+      ownWords(this.#memory.language()).editKept(cleanText(name), cleanText(path.slice(HOME.length))),
+    );
   }
 
   #findImages(text: string): void {

@@ -34,6 +34,8 @@ export class LaptopHome {
   sync: () => void = () => {};
   /** Gets the text of each file that is copied, and of each private file that is used. */
   onText: (text: string) => void = () => {};
+  /** Gets the laptop's text of a file, before the folder's replaces it or the file is removed. */
+  onReplace: (name: string, text: string) => void = () => {};
   /** Whether it shows a folder: that of `--files`, of a project or of a demo. */
   hasFolder = false;
   readonly #gateway: Gateway;
@@ -55,7 +57,7 @@ export class LaptopHome {
     return this.#copies.get(name)?.file !== undefined;
   }
 
-  /** Copies the files that have changed since the last call. So an edit on the laptop lasts until its file changes. */
+  /** Copies the files that have changed since the last call. So an edit on the laptop stays in its place until its file changes. */
   copyChanged(files: SharedFiles): void {
     const { world } = this.#gateway;
     const isLost = ({ inputs }: Copy) => {
@@ -150,6 +152,10 @@ export class LaptopHome {
       (name) => !changed.has(name) && this.#written.has(HOME + name) && !isListed(world, 'copied', name),
     );
     this.#written.clear();
+    for (const name of due.filter((each) => changed.has(each) || !files.has(each))) {
+      const old = this.#laptop.files.get(HOME + name);
+      if (old) this.onReplace(name, old.content);
+    }
     addToList(this.#gateway, 'copied', copied);
     addToList(this.#gateway, 'read', own);
     markAsUnread(this.#gateway, [...changed]);

@@ -18,10 +18,26 @@ export interface DifferenceView {
   readonly fields: readonly { readonly path: string; readonly before: string; readonly after: string }[];
 }
 
+/** A shell command and the moment it was typed. */
+export interface TypedCommand {
+  readonly line: string;
+  readonly atUs: number;
+  /** Number of inputs before it. */
+  readonly inputs: number;
+}
+
 export interface UndoneCommand {
   readonly line: string;
   /** The reverted changes, most important first. */
   readonly changes: readonly DifferenceView[];
+  readonly kept: readonly KeptText[];
+}
+
+/** A file on the laptop that holds a text which the undone command has written. */
+export interface KeptText {
+  readonly path: string;
+  /** False for a new file, which stays where it is. */
+  readonly isCopy: boolean;
 }
 
 /** Another branch of the history, left by a fork and paused. */
@@ -34,6 +50,10 @@ export interface BranchView {
 export interface HistoryProvider {
   /** Records a command, so that it can be undone. */
   typed(line: string): void;
+  /** Oldest first. */
+  readonly commands: readonly TypedCommand[];
+  /** Grows with each change that the user makes after the cluster was opened, also with an editor or a real client. */
+  readonly changeCount: number;
   /** Oldest first. */
   marks(): readonly MarkView[];
   readonly nowUs: number;

@@ -6,21 +6,13 @@ import { compareStates } from '../../../sim/cluster/observe/compare.ts';
 import { milestonesOf } from '../../../sim/cluster/observe/milestones.ts';
 import { createTraceReader } from '../../../sim/cluster/observe/trace.ts';
 import { describeFault, type World, type WorldInSteps } from '../../../sim/cluster/world.ts';
-import type { BranchView, DifferenceView, HistoryProvider, MarkView } from './history-view.ts';
+import type { BranchView, DifferenceView, HistoryProvider, MarkView, TypedCommand } from './history-view.ts';
 
 /** Maximum number of marks; those about pods are dropped first. */
 const markLimit = 2_000;
 const branchLimit = 5;
 /** Replaying to a past moment takes at most this long in one go; if it needs longer, progress is shown. */
 const atOnceMs = 40;
-
-/** A shell command and the moment it was typed. */
-export interface TypedCommand {
-  readonly line: string;
-  readonly atUs: number;
-  /** Number of inputs before it. */
-  readonly inputs: number;
-}
 
 interface Branch extends BranchView {
   readonly world: World;
@@ -57,6 +49,9 @@ export class History implements HistoryProvider {
   /** Marks from the lesson since the last `catchUp`. */
   #noted: MarkView[] = [];
   #commands: TypedCommand[];
+  #changeCount = 0;
+  /** The number of inputs that `changeCount` has looked at. */
+  #countedInputs: number;
   #others: Branch[] = [];
   #look: Look | undefined;
   #lastDifferences: { readonly key: string; readonly differences: readonly DifferenceView[] } | undefined;
@@ -66,6 +61,7 @@ export class History implements HistoryProvider {
     this.#world = world;
     this.#options = options;
     this.#commands = [...(options.commands ?? [])];
+    this.#countedInputs = world.inputCount;
     this.#takeRewind = watchRewinds(world);
     if (options.earliestUs > 0 && options.earliestUs >= world.now) this.#reader.skip(world.kernel.trace);
   }
@@ -73,6 +69,13 @@ export class History implements HistoryProvider {
   get commands(): readonly TypedCommand[] {
     this.#dropRewound();
     return this.#commands;
+  }
+
+  get changeCount(): number {
+    this.#dropRewound();
+    this.#changeCount += this.#world.inputsSince(this.#countedInputs).filter(isUndoable).length;
+    this.#countedInputs = this.#world.inputCount;
+    return this.#changeCount;
   }
 
   get nowUs(): number {
@@ -212,6 +215,7 @@ export class History implements HistoryProvider {
     this.#pastMarks = this.#pastMarks.filter(({ atUs }) => atUs <= rewind.atUs);
     this.#noted = this.#noted.filter(({ atUs }) => atUs <= rewind.atUs);
     this.#commands = this.#commands.filter(({ atUs, inputs }) => atUs <= rewind.atUs && inputs <= rewind.inputs);
+    this.#countedInputs = Math.min(this.#countedInputs, rewind.inputs);
     this.#reader.skip(this.#world.kernel.trace);
     this.#lastMarks = undefined;
   }

@@ -3,7 +3,8 @@ import type { Recording } from '../../../lessons/demo/record/commands.ts';
 import { randomPodsIn, type TypedLine } from '../../../lessons/demo/record/typed-lines.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { TutorShell } from '../tutor-shell.ts';
-import type { History, TypedCommand } from './history.ts';
+import type { History } from './history.ts';
+import type { TypedCommand } from './history-view.ts';
 
 export class Recorder {
   readonly #world: World;

@@ -1,6 +1,6 @@
 /** A menu of the sandbox, with a description of each row. */
 
-import { type MenuRow, menuRows } from '../../tutor/modes/sandbox/menu.ts';
+import { type MenuRow, menuRows, menuTitle } from '../../tutor/modes/sandbox/menu.ts';
 import { firstAround, toWidth } from '../../words/line.ts';
 import { Framed, ScreenPane } from '../components/framed.tsx';
 import { useModel } from '../hooks/use-model.ts';
@@ -13,7 +13,7 @@ export function MenuScreen() {
   const { kind, path, row } = state.menu;
   const rows = menuRows(model);
   const room = screenRoom(state);
-  const title = kind === 'faults' ? [text.sandbox.faultMenu, ...path].join(' ▸ ') : text.sandbox.title;
+  const title = menuTitle(model);
   const asks = kind === 'faults' && path.length > 0 ? text.sandbox.asks[cluster.faults.next(path).asks] : undefined;
   return (
     <Framed title={toWidth(title, Math.min(state.width - 40, title.length))}>

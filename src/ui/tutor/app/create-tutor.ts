@@ -84,7 +84,7 @@ export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedComm
     ...talkCommands(tutor, talk),
     leaveTalk: () => leaveTalk(tutor, workspaces, tutor.chosenTalk && tutor.talk),
     ...projectCommands(tutor, { project, shell, isPlain: view.echo !== undefined }),
-    ...quitCommands(tutor, () => tutor.options, exam),
+    ...quitCommands(tutor, () => tutor.options, exam, sandbox),
     ...skillCommands(tutor, workspaces, () => tutor.shell !== undefined),
     ...tutor.replays.commands,
     ...timelineCommands(tutor, () => tutor.shell?.interrupt()),

@@ -2,32 +2,33 @@
 
 import type { Channel } from '../core/channel.ts';
 import type { OpenExam } from '../modes/exam/open-exam.ts';
+import type { Sandbox } from '../modes/sandbox/sandbox.ts';
 import type { LessonProvider } from '../modes/workspaces/lesson-provider.ts';
 import type { Workspaces } from '../modes/workspaces/workspaces.ts';
+import { saveAgainMs } from '../saving/clusters/save-pace.ts';
 import { describeNotice } from '../saving/progress/progress-notices.ts';
 
 /** The cluster runs every `passEveryMs` for at most `passBudgetMs`; the rest of the time is for keys and drawing. */
 export const passEveryMs = 50;
 export const passBudgetMs = 15;
-/** How often the tutor tries again to save progress that it could not save. */
-const saveAgainEveryMs = 3_000;
 
 interface LoopParts {
   readonly exam: OpenExam;
   readonly workspaces: Workspaces;
   readonly lessons: () => LessonProvider;
-  /** @returns a sentence for each cluster that was saved under another name since the last call */
-  readonly takeCopies: () => readonly string[];
+  readonly sandbox: Pick<Sandbox, 'saveIfDue'>;
+  /** @returns a sentence for each cluster that was not saved as usual since the last call */
+  readonly takeSavingNews: () => readonly string[];
   readonly hidesCluster: () => boolean;
 }
 
 /** @returns a function that stops it */
 export function startMainLoop(
   tutor: Channel,
-  { exam, hidesCluster, lessons, takeCopies, workspaces }: LoopParts,
+  { exam, hidesCluster, lessons, sandbox, takeSavingNews, workspaces }: LoopParts,
 ): () => void {
   const sayNews = () => {
-    for (const sentence of takeCopies()) tutor.say(sentence);
+    for (const sentence of takeSavingNews()) tutor.say(sentence);
     for (const notice of lessons().takeNotices()) tutor.say(describeNotice(notice, tutor.state.language));
   };
   let passedAt = performance.now();
@@ -36,11 +37,12 @@ export function startMainLoop(
   const clock = setInterval(() => {
     const now = performance.now();
     const { isLoading, policy } = tutor.model();
-    if (now - savedAt > saveAgainEveryMs) {
+    if (now - savedAt > saveAgainMs) {
       savedAt = now;
       lessons().saveProgress();
     }
     exam.saveIfDue();
+    sandbox.saveIfDue(!workspaces.open?.run && workspaces.open?.shell.terminal.isBusy === true);
     if (!isLoading) sayNews();
     workspaces.replaceIfRefused();
     // While a lesson is being opened, the cluster on the screen stands still, so that the new one boots as fast as possible.

@@ -14,16 +14,16 @@ import type { Files } from '../../../platform/files.ts';
 import type { OutsideEditor } from '../../../platform/outside-editor.ts';
 import type { TutorPlatform } from '../../../platform/platform.ts';
 import { fileList } from '../../../shell/laptop/home/name-list.ts';
-import type { OpenedSession } from '../../../shell/laptop/sessions/open-session.ts';
 import { createShell } from '../../../shell/laptop/shell.lazy.ts';
 import type { ShellOptions } from '../../../shell/laptop/shell.ts';
-import { createWorld, NAMED_CLUSTERS, rememberKubeadmFiles, type World } from '../../../sim/cluster/world.ts';
+import { createWorld, NAMED_CLUSTERS, rememberKubeadmFiles } from '../../../sim/cluster/world.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { type Attach, WorldProvider } from '../live-cluster/provider.ts';
 import type { Incidents } from '../modes/incident/incidents.ts';
 import { Coach } from '../modes/lesson/notes/coach.ts';
 import type { Watch } from '../modes/lesson/open/lesson-reload.ts';
 import { withoutBash } from '../modes/project/without-bash.ts';
+import { aboutSavedStart } from '../modes/sandbox/words.ts';
 import type { OpenedTalk } from '../modes/talk/player/saved-talk.ts';
 import type { Talk } from '../modes/talk/talk.ts';
 import { openWebsite, openWelcomeWebsite } from '../modes/website/website.ts';
@@ -31,6 +31,7 @@ import { createLessonProvider } from '../modes/workspaces/create-lesson-provider
 import type { LessonProvider } from '../modes/workspaces/lesson-provider.ts';
 import { laptopShell } from '../prompt/shell/laptop-shell.ts';
 import { Editors } from '../prompt/text-editor/editors.ts';
+import type { SandboxStart } from '../saving/clusters/saved-sandbox.ts';
 import type { KeptAside } from '../saving/clusters/unopened-session.ts';
 import { ExamStore } from '../saving/exam/exam-store.ts';
 import { planToContinue, readSitting, readUnfinishedExam } from '../saving/exam/sitting-file.ts';
@@ -68,7 +69,8 @@ export interface TutorSettings {
   readonly attach?: Attach | undefined;
 }
 
-export interface TutorOpening {
+/** With a `world`, the tutor starts in the sandbox. */
+export interface TutorOpening extends SandboxStart {
   /** For authors: reload the lesson when its files change. */
   readonly isWatched?: boolean;
   /** The lesson to open; `next` for the recommended one, undefined for the list. */
@@ -84,20 +86,8 @@ export interface TutorOpening {
     | undefined;
   /** The learner is in the audience of a talk. */
   readonly isFollower?: boolean;
-  /** Start in the sandbox with this world. */
-  readonly world?: World | undefined;
-  /** The name under which the sandbox goes on saving that world. */
-  readonly sandboxName?: string | undefined;
   /** Start on the page before this practice exam. */
   readonly exam?: ExamPlan | undefined;
-  /** True for a saved world, which need not boot. */
-  readonly isOld?: boolean;
-  /** A world that need not boot starts paused, unless this is set. */
-  readonly isRunning?: boolean;
-  /** Set if another version saved the world. */
-  readonly continued?: OpenedSession['continued'];
-  /** What ran when the world was saved, and does not continue. */
-  readonly lost?: OpenedSession['lost'];
 }
 
 /** Everything that the tutor needs except the screen. */
@@ -170,11 +160,13 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
     openWelcomeWebsite: () => openWelcomeWebsite(files),
     async openWebsite() {
       const { world } = await openWebsite(files);
-      const cluster = openSandboxCluster(shared, world, true, [], world.now);
-      cluster.setPaused(false);
-      return cluster;
+      return openSandboxCluster(
+        shared,
+        { world, isOld: true, isRunning: true, folder: platform.sharedFolder },
+        world.now,
+      );
     },
-    openCluster: (world, isOld, lost) => openSandboxCluster(shared, world, isOld, lost),
+    openCluster: (start) => openSandboxCluster(shared, start),
     exams,
     async loadExam() {
       const { openExamRun } = await import('../modes/exam/exam-run.ts');
@@ -200,7 +192,7 @@ export async function setUpTutor(settings: TutorSettings, opening: TutorOpening)
       setUp: (asked) => setUpTalk({ ...shared, opening: {} }, asked, language),
     },
     isSandbox: opening.world !== undefined,
-    sandboxName: opening.sandboxName,
+    sandboxStart: opening,
     isLarge: settings.isLarge === true,
   };
 }
@@ -331,12 +323,9 @@ async function lessonProviderOf(
   });
 }
 
-/** Without a world, it opens the world of the command line, or else a new small cluster. */
 function openSandboxCluster(
-  { opening, settings, shellOptions }: Shared,
-  world = opening.world,
-  isOld = opening.isOld === true,
-  lost = opening.lost,
+  { settings, shellOptions }: Shared,
+  { folder, isOld = false, isRunning, lost, own, world }: SandboxStart,
   earliestUs = 0,
 ): WorldProvider {
   const written = readBuildOutput(settings.platform.files, 'small-cluster.json');
@@ -347,15 +336,14 @@ function openSandboxCluster(
     attach: settings.attach,
     hasBooted: isOld,
     openShell: (gateway) => ({
-      ...laptopShell(async () =>
-        createShell(gateway, { ...shellOptions, sharedFolder: settings.platform.sharedFolder }),
-      ),
+      ...laptopShell(async () => createShell(gateway, { ...shellOptions, sharedFolder: folder })),
       lost,
     }),
     speed: 1,
     earliestUs,
+    commands: own?.commands,
   });
-  if (isOld) provider.setPaused(world !== opening.world || opening.isRunning !== true);
+  if (isOld) provider.setPaused(!isRunning);
   else provider.pass(0, bootBeforeFirstFrameMs);
   return provider;
 }
@@ -377,9 +365,10 @@ function aboutFiles({ lessonId = '', talk }: TutorOpening, library: OpenedLesson
   return paths.length === 0 ? '' : textFor(language).learning.demoFiles.brought(fileList(paths, language));
 }
 
-function aboutWorld({ continued, lost = [], world }: TutorOpening, language: Language): string {
-  if (continued === undefined && world?.spec.copy !== undefined) return textFor(language).sandbox.copy;
-  return continued === undefined ? '' : textFor(language).sandbox.continued(lost, continued.isTooLong);
+function aboutWorld(start: SandboxStart, language: Language): string {
+  return start.continued === undefined && start.world?.spec.copy !== undefined && start.path === undefined
+    ? textFor(language).sandbox.copy
+    : aboutSavedStart(start, language);
 }
 
 /** Reloads a lesson whenever its files change. */

@@ -11,7 +11,8 @@ export function startClock(tutor: Tutor): () => void {
     exam: tutor.exam,
     workspaces: tutor.workspaces,
     lessons: () => tutor.options.lessons,
-    takeCopies: () => tutor.takeCopies(),
+    sandbox: tutor.sandbox,
+    takeSavingNews: () => tutor.takeSavingNews(),
     hidesCluster: () => tutor.view.hidesCluster?.(tutor.model()) === true,
   });
   const stopPreparing = prepareAhead(tutor, tutor.options.lessons, tutor.options.talk?.lessons);

@@ -23,12 +23,14 @@ import { withOutcomeOf } from '../modes/lesson/view/held-outcome.ts';
 import type { LessonView } from '../modes/lesson/view/step-view.ts';
 import { controlsOf, type ProjectControls, projectOf } from '../modes/project/project-view.ts';
 import { Sandbox } from '../modes/sandbox/sandbox.ts';
+import { describeSandboxNotice } from '../modes/sandbox/words.ts';
 import type { TalkActor } from '../modes/talk/talk.machine.ts';
 import { WelcomeWebsite } from '../modes/website/welcome-website.ts';
 import { LessonList } from '../modes/workspaces/lesson-list.ts';
 import { Workspaces } from '../modes/workspaces/workspaces.ts';
 import { Folding } from '../prompt/shell/folding.ts';
 import type { ShellPane } from '../prompt/shell/shell-pane.ts';
+import type { SandboxNotice } from '../saving/clusters/sandbox-saver.ts';
 import { goOnAfterLeaving } from './after-leaving.ts';
 import { Replays } from './commands/slowly.ts';
 import { openPrompt, type PromptParts } from './open-prompt.ts';
@@ -240,21 +242,29 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
     return true;
   }
 
-  /** Stops a try and the learner's program, saves the sandbox if the user changed something, and prints the sentences of `takeCopies`. Call it after the open lesson is saved. */
+  /** Stops a try and the learner's program, saves the sandbox if the user changed something, and prints what was not saved as usual. Call it after the open lesson is saved. */
   keepAtExit(): void {
     this.project?.stopTry();
     this.project?.setShown(false);
-    this.sandbox.saveIfChanged();
-    for (const sentence of this.takeCopies()) this.options.platform.program.complain(`${sentence}\n`);
+    const problem = this.sandbox.keep();
+    const lines = [
+      ...this.takeSavingNews(({ kind }) => kind === 'renamed'),
+      ...(problem ? [this.text().save.problem(problem)] : []),
+    ];
+    for (const line of lines) this.options.platform.program.complain(`${line}\n`);
   }
 
-  /** @returns a sentence for each cluster that was saved under another name since the last call, because of another tutor */
-  takeCopies(): readonly string[] {
+  /** @returns a sentence for each cluster that could not be saved since the last call, or has got another name because of another tutor */
+  takeSavingNews(isTold = (_notice: SandboxNotice) => true): readonly string[] {
     const { otherTutor } = this.text().save;
     const aboutLesson = (name: string) =>
       this.run?.isContinuedElsewhere() ? otherTutor.openLesson(name) : otherTutor.leftLesson(name);
     const lessonCopies = this.options.lessons.takeCopies();
-    return [...lessonCopies.map(aboutLesson), ...this.sandbox.takeCopies().map(otherTutor.sandbox)];
+    const notices = this.sandbox.takeNotices().filter(isTold);
+    return [
+      ...lessonCopies.map(aboutLesson),
+      ...notices.map((notice) => describeSandboxNotice(notice, this.state.language)),
+    ];
   }
 
   #endChosenTalk(): void {
@@ -335,6 +345,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
       examEditor: () => options.editors?.examEditor(),
       lastFlip: () => this.website?.opened?.lastFlip(),
       savedMoments: () => this.sandbox.savedMoments(),
+      sandboxPath: () => this.sandbox.place.path,
     });
   }
 }

@@ -92,9 +92,10 @@ export interface ClusterProvider extends ClockControls {
   readonly facts?: ClusterFacts;
   /**
    * @param keyFolder  adds the exact state, with which this user opens it without a long replay
+   * @param beside     further fields of the file
    * @returns          the session as text, which `--state` can open from a file
    */
-  save(keyFolder?: KeyFolder): string;
+  save(keyFolder?: KeyFolder, beside?: object): string;
   /**
    * Gives real clients access; absent in a browser.
    * @param directory  directory for the kubeconfig and certificates
@@ -112,7 +113,8 @@ export interface ClusterProvider extends ClockControls {
   /**
    * Rewinds to before the last command that may have changed something.
    * @param clock  what the clock does afterwards; by default it is paused
+   * @param keepsTexts  false in a project, which keeps the learner's files itself
    * @returns      that command and the reverted changes; undefined if there was no such command
    */
-  undo(clock?: 'paused' | 'asBefore'): UndoneCommand | undefined;
+  undo(clock?: 'paused' | 'asBefore', keepsTexts?: boolean): UndoneCommand | undefined;
 }

@@ -19,13 +19,14 @@ import { createClusterReader } from '../../cluster/cluster-view.ts';
 import { reproOf } from '../../cluster/crash-report.ts';
 import type { TaskView } from '../../cluster/parts-view.ts';
 import { type ClockView, ClusterClock, hurriedShare } from '../../cluster/time/cluster-clock.ts';
-import { History, type TypedCommand } from '../../cluster/time/history.ts';
-import type { Moment } from '../../cluster/time/history-view.ts';
+import { History } from '../../cluster/time/history.ts';
+import type { Moment, TypedCommand } from '../../cluster/time/history-view.ts';
 import type { Leader, SpeakerMoment } from '../../cluster/time/leader.ts';
 import { Mirror } from '../../cluster/time/mirror.ts';
 import { PauseHolders } from '../../cluster/time/pause-holders.ts';
 import { Recorder } from '../../cluster/time/recorder.ts';
 import { Traffic } from '../../cluster/time/traffic.ts';
+import { bringBack, typedFilesIn } from '../../cluster/time/typed-files.ts';
 import type { TutorShell } from '../../cluster/tutor-shell.ts';
 import { type PictureControl, stillUsable } from '../../pictures/controls/control.ts';
 import { DrawingMemo } from '../../pictures/drawing-memo.ts';
@@ -254,8 +255,9 @@ export class WorldProvider implements ClusterProvider {
     return { name: name ?? '', lines: name === undefined ? whyAnything(shown, words) : why(shown, name, words) };
   }
 
-  save(keyFolder?: KeyFolder): string {
-    return JSON.stringify(keyFolder ? sessionWithState(this.world, keyFolder) : sessionWithJobs(this.world));
+  save(keyFolder?: KeyFolder, beside?: object): string {
+    const session = keyFolder ? sessionWithState(this.world, keyFolder) : sessionWithJobs(this.world);
+    return JSON.stringify({ ...session, ...beside });
   }
 
   recording() {
@@ -306,17 +308,19 @@ export class WorldProvider implements ClusterProvider {
     else this.#rewindTo(atUs, inputs);
   }
 
-  undo(clock: 'paused' | 'asBefore' = 'paused') {
+  undo(clock: 'paused' | 'asBefore' = 'paused', keepsTexts = true) {
     const command = this.history.lastChange();
     if (!command) return undefined;
     const { state } = this.world.kernel;
     const { isPaused } = this.clock();
     // The next command brings the files of `--files` back.
     const copied = new Set(copiedFilesIn(this.world.inputsSince(command.inputs)));
+    const typed = keepsTexts ? typedFilesIn(this.world.inputsSince(command.inputs), state) : [];
     this.#rewindTo(command.atUs, command.inputs);
+    const kept = bringBack(this.world, typed);
     if (clock === 'asBefore') this.setPaused(isPaused);
     const changes = compareStates(state, this.world.kernel.state).filter(({ subject }) => !copied.has(subject));
-    return { line: command.line, changes };
+    return { line: command.line, changes, kept };
   }
 
   get #isSecret(): boolean {

@@ -47,6 +47,8 @@ function staticCluster(): ClusterProvider {
     undo: () => undefined,
     history: {
       typed: () => {},
+      commands: [],
+      changeCount: 0,
       marks: () => [],
       nowUs: 0,
       lookingAtUs: undefined,

@@ -29,12 +29,11 @@ const english = {
       `Another tutor has continued this lesson, so open it again to get that cluster; this one is in the sandbox's menu as ${name}.`,
     leftLesson: (name: string) => `Another tutor saved the lesson; yours is in the sandbox: ${name}.`,
     sandbox: (name: string) =>
-      `Another tutor has saved its sandbox too, so this cluster is in the sandbox's menu as ${name}.`,
+      `Another tutor has continued this cluster too, so yours is in the sandbox's menu as ${name}.`,
     otherTalk: (name: string) => `Another tutor's talk was replaced; the sandbox has it as ${name}.`,
     ownTalk: (name: string) =>
       `Another tutor has saved its talk too, so the cluster of this one is in the sandbox's menu as ${name}.`,
   },
-  lastCluster: 'Your last cluster cannot be opened.',
   talk: 'The interrupted talk cannot continue.',
   problem: explainSaveProblem,
   unsaved: (problem: SaveProblem) => `Your progress is not saved yet. ${explainSaveProblem(problem)}`,
@@ -57,12 +56,11 @@ const spanish: SaveWords = {
       `Otro tutor avanzó en esta lección, así que ábrela de nuevo para tener ese clúster; este queda en el menú del modo libre como ${name}.`,
     leftLesson: (name) => `Otro tutor guardó la lección; la tuya, en el modo libre: ${name}.`,
     sandbox: (name) =>
-      `Otro tutor también guardó su modo libre, así que este clúster está en el menú del modo libre como ${name}.`,
+      `Otro tutor también avanzó en este clúster, así que el tuyo está en el menú del modo libre como ${name}.`,
     otherTalk: (name) => `Se reemplazó la charla de otro tutor; el modo libre la tiene como ${name}.`,
     ownTalk: (name) =>
       `Otro tutor también guardó su charla, así que el clúster de esta queda en el menú del modo libre como ${name}.`,
   },
-  lastCluster: 'Tu último clúster no se puede abrir.',
   talk: 'La charla interrumpida no puede continuar.',
   problem: ({ path, cause, detail }) => `No se puede guardar ${path}: ${saveAdvice[cause](detail)}.`,
   unsaved: (problem) => `Tu progreso aún no está guardado. ${spanish.problem(problem)}`,

@@ -100,7 +100,8 @@ export type ToPage =
   | { readonly type: 'download'; readonly name: string; readonly text: string | Uint8Array }
   | { readonly type: 'copy' | 'notice'; readonly text: string }
   /** The browser has refused to store a file. */
-  | { readonly type: 'notStored' }
+  /** Whether the browser has stored all files. Sent when that changes. */
+  | { readonly type: 'stored'; readonly isStored: boolean }
   | { readonly type: 'shared'; readonly link: Link; readonly note: string }
   /** The page starts again at this link. */
   | { readonly type: 'reopen'; readonly link: Link }

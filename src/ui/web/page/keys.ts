@@ -71,8 +71,9 @@ function guardAgainstClosing(now: () => PageState): void {
   };
   for (const type of ['keydown', 'keyup', 'blur']) addEventListener(type, note, true);
   addEventListener('beforeunload', (event) => {
-    const { ended, frame, hasStorageFailed } = now();
-    const wouldLoseExam = hasStorageFailed && frame.work?.screen === 'exam' && !ended;
-    if (isControlDown || wouldLoseExam) event.preventDefault();
+    const { ended, frame, hasStorageFailed, isEmbedded } = now();
+    // A reader of a post is not held up by its embed, whose storage the browser often forbids.
+    const wouldLoseWork = hasStorageFailed && !ended && (!isEmbedded || frame.work?.screen === 'exam');
+    if (isControlDown || wouldLoseWork) event.preventDefault();
   });
 }

@@ -120,10 +120,10 @@ function handle(message: ToPage): unknown {
       // A dialog would take the focus from the post.
       if (start.isEmbedded && !document.hasFocus()) return change({ notice: message.text });
       return host.ask({ kind: 'notice', text: message.text });
-    case 'notStored':
-      if (!state.hasStorageFailed && !start.isEmbedded)
-        host.ask({ kind: 'notice', text: pageWords[start.language].notStored });
-      return change({ hasStorageFailed: true });
+    case 'stored':
+      if (!message.isStored && state.hasStorageFailed === undefined && !start.isEmbedded)
+        host.ask({ kind: 'notice', text: words().notStored });
+      return change({ hasStorageFailed: !message.isStored });
     case 'exit':
       return /Failed to (fetch|load)|dynamically imported|module script/.test(message.text)
         ? end(words().loadFailed)

@@ -3,7 +3,7 @@
 import { paletteRows } from '../../tutor/app/views/palette.ts';
 import { referenceOf } from '../../tutor/app/views/reference.ts';
 import type { Window } from '../../tutor/core/screens.ts';
-import { menuRows } from '../../tutor/modes/sandbox/menu.ts';
+import { menuRows, menuTitle } from '../../tutor/modes/sandbox/menu.ts';
 import type { InputLine } from '../../tutor/prompt/find.ts';
 import { capitalized } from '../../words/capitalized.ts';
 import type { Card } from '../frame/controls.ts';
@@ -68,16 +68,16 @@ function menuSheet(model: PageModel): Sheet {
   const { cluster, state, text } = model;
   const { kind, path } = state.menu;
   const cards = menuRows(model).map(
-    ({ about, choice, label }, index): Card => ({
+    ({ about, label }, index): Card => ({
       label,
-      about: choice.kind === 'open' ? '' : about,
+      about,
       action: { kind: 'row', list: 'menu', index },
     }),
   );
   return {
     id: `menu ${kind} ${path}`,
-    title: kind === 'faults' ? [text.sandbox.faultMenu, ...path].join(' ▸ ') : text.sandbox.title,
-    remark: (path.length > 0 && text.sandbox.asks[cluster.faults.next(path).asks]) || '',
+    title: menuTitle(model),
+    remark: (kind === 'faults' && path.length > 0 && text.sandbox.asks[cluster.faults.next(path).asks]) || '',
     field: filterField(model),
     blocks: [{ kind: 'cards', cards }],
   };

@@ -11,7 +11,7 @@ const fields = [
   'view',
   /** The skill to practise. */
   'practice',
-  /** A list other than the course, such as `practice` or `CKA`; the certificate of the exam; or `website` for the sandbox's cluster. */
+  /** A list other than the course, such as `practice` or `CKA`; the certificate of the exam; or the name of a new cluster for the sandbox, such as `website`. */
   'path',
   /** The seed of an incident, `today` or `new`; its level and area; the mark of the catalogue that it was drawn from. */
   'incident',

@@ -132,7 +132,8 @@ const english = {
   endedUnstored: 'See you soon. This browser could not store your latest progress.',
   again: 'Start again',
   loadFailed: 'A part of the page could not be loaded. Check your connection, then start again.',
-  notStored: 'This browser cannot store your progress. Export it from the menu before you leave.',
+  notStored:
+    'This browser cannot store your work. Before you leave, choose “Download this moment” and “Export progress” in the menu.',
   mayBeDeleted:
     'This browser may delete your progress after a week away. To keep a copy, choose “Export progress” in the menu.',
   noLesson: (id: string, meant: string | undefined) =>
@@ -142,7 +143,8 @@ const english = {
   otherStep: (step: string) => `The lesson no longer has the step “${step}”, so the link opens the nearest one.`,
   stepOfNothing: 'A link can name a step only of a lesson or a talk, so “step” was left out.',
   badTheme: 'In a link, “theme” takes “light” or “dark”.',
-  notSavedHere: 'This link names a moment that another browser has saved. Ask for “Link to this moment” from its menu.',
+  notSavedHere:
+    'This browser has no saved moment of that name. If the link is somebody else’s, ask for “Link to this moment” from their menu.',
   notImportable: 'This is neither exported progress nor a saved moment. Nothing was changed.',
   badProgress: {
     damaged: 'This progress is damaged or incomplete: copy the whole text again. Nothing was changed.',
@@ -291,7 +293,8 @@ const spanish: typeof english = {
   endedUnstored: 'Hasta pronto. Este navegador no pudo guardar tu progreso más reciente.',
   again: 'Empezar de nuevo',
   loadFailed: 'No se pudo cargar una parte de la página. Revisa tu conexión y empieza de nuevo.',
-  notStored: 'Este navegador no puede guardar tu progreso. Expórtalo desde el menú antes de irte.',
+  notStored:
+    'Este navegador no puede guardar tu trabajo. Antes de irte, elige «Descargar este momento» y «Exportar el progreso» en el menú.',
   mayBeDeleted:
     'Este navegador puede borrar tu progreso tras una semana sin visitas. Para guardar una copia, elige «Exportar el progreso» en el menú.',
   noLesson: (id, meant) =>
@@ -301,7 +304,8 @@ const spanish: typeof english = {
   otherStep: (step) => `La lección ya no tiene el paso «${step}», así que el enlace abre el más cercano.`,
   stepOfNothing: 'Un enlace solo puede nombrar un paso de una lección o de una charla, así que se omitió «step».',
   badTheme: 'En un enlace, «theme» lleva «light» o «dark».',
-  notSavedHere: 'Este enlace nombra un momento guardado en otro navegador. Pide el «Enlace a este momento» de su menú.',
+  notSavedHere:
+    'Este navegador no tiene un momento guardado con ese nombre. Si el enlace es de otra persona, pídele el «Enlace a este momento» de su menú.',
   notImportable: 'Esto no es un progreso exportado ni un momento guardado. No se cambió nada.',
   badProgress: {
     damaged: 'Este progreso está dañado o incompleto: copia de nuevo el texto entero. No se cambió nada.',

@@ -102,7 +102,7 @@ class HtmlTutor implements Site {
       isInChosenTalk: () => this.tutor.chosenTalk !== undefined,
       present: (id, minutes) => void startChosenTalk(this.tutor, id, minutes).catch((error) => this.tutor.fail(error)),
     };
-    this.#syncOutput = keepOutput(options, this.tutor.sandbox, start.link);
+    this.#syncOutput = keepOutput(options, places.sandboxLink, start.link);
   }
 
   enqueue(action: PageAction): void {

@@ -9,8 +9,9 @@ import type { Language } from '../../../sim/lib/language.ts';
 import { similarTo } from '../../../sim/lib/schema/did-you-mean.ts';
 import type { TutorOpening, TutorSettings } from '../../tutor/app/set-up.ts';
 import { textFor } from '../../tutor/app/text/text.ts';
-import { isLastMoment, lastMoment, sandboxDirectory, savedMoments } from '../../tutor/saving/clusters/sandbox-files.ts';
-import { keepLastAside } from '../../tutor/saving/clusters/unopened-session.ts';
+import { worldOfMenu } from '../../tutor/modes/sandbox/commands.ts';
+import { sandboxDirectory, savedMoments } from '../../tutor/saving/clusters/sandbox-files.ts';
+import { readOwnSandbox, startOfSaved } from '../../tutor/saving/clusters/saved-sandbox.ts';
 import { progressPath } from '../../tutor/saving/progress/progress-file.ts';
 import type { Start } from '../frame/messages.ts';
 import { indexOfStep, isMinutes, isSpeaker, isWebAddress, type Link, themes } from '../site/link.ts';
@@ -54,7 +55,8 @@ async function openPlace(start: Start, lessons: OpenedLessons, settings: TutorSe
   if (link.present !== undefined) return openTalk(ids, start, lessons, settings);
   const lesson = lessons.lessonOf(link.lesson ?? '');
   if (lesson) return openLesson(lesson, start);
-  return link.moment === undefined && link.saved === undefined ? {} : openMoment(link, settings);
+  if ((link.moment ?? link.saved) !== undefined) return openMoment(link, settings);
+  return link.view === 'sandbox' ? { world: worldOfMenu(link.path) } : {};
 }
 
 /** A low embed shows every reader the same picture, and a touch must not change their own lesson. */
@@ -127,20 +129,19 @@ async function openTalk(
 
 async function openMoment(
   link: Link,
-  { platform: { files }, directory, language }: TutorSettings,
+  { platform, directory, language }: TutorSettings,
 ): Promise<TutorOpening | string> {
+  const { files } = platform;
   const folder = sandboxDirectory(progressPath(directory));
-  const saved = savedMoments(files, folder).find(({ name }) => name === link.saved);
+  const saved =
+    link.moment === undefined ? savedMoments(files, folder).find(({ name }) => name === link.saved) : undefined;
+  const own = saved && readOwnSandbox(files, folder, saved.path);
   const text = link.moment ?? (saved && files.read(saved.path));
   if (text === undefined) return pageWords[language].notSavedHere;
-  const { sandbox, save } = textFor(language);
+  const { sandbox } = textFor(language);
   const opened = await tryToOpen(await readMoment(text), {
     onShare: (share) => show({ status: sandbox.opening(10 * Math.floor(10 * share)) }),
     keyFolder: { files, directory },
   });
-  const sandboxName = link.moment === undefined && isLastMoment(link.saved) ? link.saved : undefined;
-  if (opened.ok)
-    return { world: opened.world, continued: opened.continued, lost: opened.lost, isOld: true, sandboxName };
-  const aside = sandboxName === lastMoment ? keepLastAside(files, folder, opened) : undefined;
-  return aside ? `${save.lastCluster} ${save.keptAside(aside)}` : sandbox.unopened(opened);
+  return opened.ok ? startOfSaved(platform, opened, saved?.path, own) : sandbox.unopened(opened);
 }

@@ -8,14 +8,15 @@ import type { Remote } from '../../tutor/modes/workspaces/remote.ts';
 import type { Start } from '../frame/messages.ts';
 import { widePixels } from '../screens/parts.ts';
 import { notesOf } from '../screens/talk.ts';
+import type { Link } from '../site/link.ts';
 import { pageWords } from '../words/page-words.ts';
 import { draftsIn } from './drafts.ts';
 import { startHtmlTutor } from './html-tutor.ts';
 import { openLink } from './open-link.ts';
 import { seriesOf } from './places.ts';
 import { followSpeaker } from './room.ts';
-import { watchSandbox } from './sandbox.ts';
-import { isSitePublic, onMessage, send, show, site } from './scope.ts';
+import { linkToSandbox } from './sandbox.ts';
+import { beforeLeaving, isSitePublic, onMessage, send, show, site } from './scope.ts';
 import { editInTextBox } from './text-box.ts';
 import { handleTransfers } from './transfer.ts';
 
@@ -39,6 +40,7 @@ export async function startPageTutor(
   const talk = setUp.talk && firstBeat !== undefined ? { ...setUp.talk, firstBeat, isUnsaved: true } : setUp.talk;
   const options = { ...setUp, talk, linkedStep, isOnlyLesson, onBug };
   program.onExit((status) => options.close(status === bugStatus));
+  const sandboxLink = (): Link => linkToSandbox(remote.sandbox.place, opening.world ? link : { view: 'sandbox' });
   let follower: Follower | undefined;
   const remote: Remote = isPlain
     ? await (await import('../../plain/plain.ts')).startPlainTutor({
@@ -51,17 +53,18 @@ export async function startPageTutor(
         start,
         {
           lessonOf: lessons.lessonOf,
-          sandboxLink: () => sandbox.link(),
+          sandboxLink,
         },
         () => follower,
       );
-  const sandbox = watchSandbox(remote, opening.world ? link : { view: 'sandbox' });
-  onMessage('keep', () => {
+  const keep = async () => {
     options.lessons.keep();
     options.exams?.keep();
-    sandbox.keep();
-    files.flush?.();
-  });
+    remote.sandbox.keep();
+    await files.flush?.();
+  };
+  onMessage('keep', () => void keep());
+  beforeLeaving(keep);
   handleTransfers(remote, settings, isInProject, projectsIn(lessons));
   if (isEmbedded) reportLessons(remote, () => true);
   // Neither a talk nor its audience is interrupted for the browser's storage.
@@ -78,7 +81,7 @@ export async function startPageTutor(
         language,
         status: '',
         handled: 0,
-        place: { ...(remote.isInSandbox() ? sandbox.link() : { lesson, step }), lang: language },
+        place: { ...(remote.isInSandbox() ? sandboxLink() : { lesson, step }), lang: language },
       });
     }, reportEveryMs);
   return remote;

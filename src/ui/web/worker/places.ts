@@ -87,10 +87,8 @@ export function goTo(link: Link, tutor: AppChannel, navigation: Navigation) {
   const isMoment = (moment ?? saved) !== undefined;
   const isOtherMoment = isMoment && (moment !== sandboxLink().moment || saved !== sandboxLink().saved);
   const isOtherLesson = lesson !== undefined && (options().isOnlyLesson || !lessonOf(lesson) || step !== undefined);
-  if (present !== undefined || view === 'notes' || isOtherMoment || isOtherLesson) {
-    options().lessons.keep();
+  if (present !== undefined || view === 'notes' || isOtherMoment || isOtherLesson)
     return send({ type: 'reopen', link: { ...link, lang: lang ?? state.language } });
-  }
   if (lang === 'en' || lang === 'es') tutor.send({ type: 'language.chosen', language: lang });
   if (navigation.isInChosenTalk()) workspaces.leave();
   if (lesson !== undefined) return tutor.begin(lesson);

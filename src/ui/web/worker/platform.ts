@@ -2,19 +2,18 @@
 import type { Program, TutorPlatform } from '../../../platform/platform.ts';
 import type { Conversation, ConversationOptions } from '../../../platform/terminal.ts';
 import { createBrowserFiles } from './files.ts';
-import { beforeLeaving, onMessage, onUncaught, send } from './scope.ts';
+import { onMessage, onUncaught, send } from './scope.ts';
 import { openStorage } from './storage.ts';
 
 /** @param assets  take the place of the site's files of the same names */
 export async function openWorkerPlatform(assets: ReadonlyMap<string, string>): Promise<TutorPlatform> {
   const storage = await openStorage({
     onOtherTab: (path, file) => files.take(path, file),
-    onFailure: () => send({ type: 'notStored' }),
+    onResult: (isStored) => send({ type: 'stored', isStored }),
   });
   const files = createBrowserFiles(storage.files, storage.store, assets);
-  beforeLeaving(storage.flush);
   return {
-    files: { ...files, flush: () => void storage.flush() },
+    files: { ...files, flush: storage.flush },
     program: createProgram(storage.flush),
     canCopy: true,
     examples: 'browser',

@@ -14,13 +14,18 @@ interface FileStorage {
 
 interface StorageListeners {
   readonly onOtherTab: (path: string, file: StoredFile | undefined) => void;
-  /** The browser forbids storage, or it is full. */
-  readonly onFailure: () => void;
+  /** Gets false if the browser forbids storage or it is full, and true once all files are stored again. */
+  readonly onResult: (isStored: boolean) => void;
 }
 
 const name = 'k8s-descompuesto';
 
-export async function openStorage({ onOtherTab, onFailure }: StorageListeners): Promise<FileStorage> {
+export async function openStorage({ onOtherTab, onResult }: StorageListeners): Promise<FileStorage> {
+  let wasStored = true;
+  const tell = (isStored: boolean) => {
+    if (isStored !== wasStored) onResult(isStored);
+    wasStored = isStored;
+  };
   try {
     const opening = indexedDB.open(name, 1);
     opening.onupgradeneeded = () => opening.result.createObjectStore('files');
@@ -48,10 +53,13 @@ export async function openStorage({ onOtherTab, onFailure }: StorageListeners): 
       const change = { file, hasFailed: false };
       unwritten.set(path, change);
       const writing = write(path, file).then(
-        () => unwritten.get(path) === change && unwritten.delete(path),
+        () => {
+          if (unwritten.get(path) === change) unwritten.delete(path);
+          if (unwritten.size === 0) tell(true);
+        },
         () => {
           change.hasFailed = true;
-          onFailure();
+          tell(false);
         },
       );
       lastWrite = Promise.all([lastWrite, writing]).then(() => {});
@@ -73,7 +81,7 @@ export async function openStorage({ onOtherTab, onFailure }: StorageListeners): 
       },
     };
   } catch {
-    return { files: new Map(), store: onFailure, flush: async () => false };
+    return { files: new Map(), store: () => tell(false), flush: async () => false };
   }
 }
 

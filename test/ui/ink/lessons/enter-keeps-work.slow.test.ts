@@ -69,12 +69,11 @@ test('the sandbox saves a changed cluster before the menu replaces it', patience
   };
   await app.run('kubectl create configmap kept');
   await choose('cluster: single');
-  await app.sees('Your previous cluster was kept as single-');
+  await app.sees('Your previous cluster was kept as single:');
   expect(saved().map(({ path }) => readFileSync(path, 'utf8').includes('configmap kept'))).toEqual([true]);
 
-  // The copy of this cluster moves the rows of the menu before the second Enter.
   await app.run('kubectl create namespace other');
-  await choose('Open: single-');
+  await choose('Open: single ');
   await app.run('kubectl get configmap kept -o name');
   expect(app.tutor.shell?.terminal.lastOutput).toBe('configmap/kept\n');
 

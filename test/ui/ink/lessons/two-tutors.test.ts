@@ -59,15 +59,13 @@ test('a tutor that has only looked at the cluster does not take the lesson from 
   expect(read('lessons/first-look.json')).toContain('from-b');
 }, 60_000);
 
-test('both sandboxes are kept, and the second tutor prints the name of its own', async () => {
+test('both sandboxes are kept, each in a file of its own', async () => {
   const openSandbox = async () => open({ world: await bootedWorld(NAMED_CLUSTERS.single, 1), isOld: true });
   const [a, b] = [await openSandbox(), await openSandbox()];
-  const complain = vi.spyOn(a.tutor.options.platform.program, 'complain').mockImplementation(() => {});
   await a.run('kubectl create configmap from-a');
   await b.run('kubectl create configmap from-b');
   a.tutor.keepAtExit();
   b.tutor.keepAtExit();
-  expect(read('sandbox/last-cluster.k8sd')).toContain('from-a');
-  expect(read('sandbox/last-cluster-2.k8sd')).toContain('from-b');
-  expect(complain.mock.calls).toEqual([[expect.stringContaining('as last-cluster-2.')]]);
+  expect(read('sandbox/single.k8sd')).toContain('from-a');
+  expect(read('sandbox/single-2.k8sd')).toContain('from-b');
 }, 60_000);

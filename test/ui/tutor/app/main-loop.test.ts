@@ -30,8 +30,9 @@ function ticking(partsOf: (spy: Spy) => Parts) {
     cluster: { pass: spy('pass'), revision: 1 },
     exam: { pass: spy('exam'), saveIfDue: () => {} },
     workspaces: { replaceIfRefused: () => {} },
+    sandbox: { saveIfDue: () => {} },
     view: { onChange: spy('draw') },
-    takeCopies: () => [],
+    takeSavingNews: () => [],
     options: { lessons },
     ...partsOf(spy),
   }));
@@ -47,7 +48,7 @@ function ticking(partsOf: (spy: Spy) => Parts) {
   return { tick, tutor };
 }
 
-const takeCopies = () => ['A copy.'];
+const takeSavingNews = () => ['A copy.'];
 const opened = (run: object) => ({
   workspaces: { replaceIfRefused: () => {}, open: { run: { tick: async () => {}, ...run } } },
 });
@@ -56,8 +57,8 @@ const observing = (hasChanged: boolean) => opened({ tick: async (onChange: () =>
 test.each<[Parts, string[]]>([
   [{}, ['pass 50 15']],
   [{ model: { policy: POLICIES.exam } }, ['exam 50 15']],
-  [{ takeCopies }, ['say A copy.', 'pass 50 15']],
-  [{ takeCopies, model: { isLoading: true } }, []],
+  [{ takeSavingNews }, ['say A copy.', 'pass 50 15']],
+  [{ takeSavingNews, model: { isLoading: true } }, []],
   [observing(false), ['pass 50 15']],
   [observing(true), ['pass 50 15', 'draw']],
 ])('a tick lets time pass in what is running, and draws only after a change (%#)', async (parts, calls) => {

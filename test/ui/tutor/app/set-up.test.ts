@@ -56,9 +56,10 @@ test.each([
   },
 );
 
-test('a saved world opens paused, unless the command line has asked for it to run', async () => {
-  const [world, other] = [1, 2].map((seed) => createWorld(NAMED_CLUSTERS.single, seed));
-  const [paused, running] = [await setUp({ world, isOld: true }), await setUp({ world, isOld: true, isRunning: true })];
-  const clusters = [paused.openCluster(), running.openCluster(), running.openCluster(other, true)];
-  expect(clusters.map((cluster) => cluster.clock().isPaused)).toEqual([true, false, true]);
+test('a saved world opens paused, unless it is asked to run', async () => {
+  const { openCluster } = await setUp();
+  const clusters = [false, true].map((isRunning) =>
+    openCluster({ world: createWorld(NAMED_CLUSTERS.single), isOld: true, isRunning }),
+  );
+  expect(clusters.map((cluster) => cluster.clock().isPaused)).toEqual([true, false]);
 });

@@ -72,7 +72,7 @@ test('copies that another tutor has caused are printed at the exit', async () =>
   tutor.begin('first-look');
   await settle();
   Object.assign(tutor.run!, { isContinuedElsewhere: () => true });
-  expect(tutor.takeCopies()).toEqual([text.save.otherTutor.openLesson('a')]);
+  expect(tutor.takeSavingNews()).toEqual([text.save.otherTutor.openLesson('a')]);
 });
 
 test('in a list, the keys go into a group, out of it, and back to the first screen', () => {

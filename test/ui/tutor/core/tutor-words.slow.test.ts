@@ -39,7 +39,7 @@ const outcomes: Record<(typeof commonWords)[number]['command'], Check> = {
   more: calls('showMore'),
   skip: calls('next'),
   study: shows(/opens the lesson of an exercise/),
-  undo: shows(/nothing yet that could be undone/),
+  undo: shows(/no change that can be undone/),
   slowly: shows(/nothing to play yet/),
   map: isAt({ overlay: 'map' }),
   trace: isAt({ overlay: 'trace' }),

@@ -56,6 +56,9 @@ const state = fields({
   shortCut: optional(localized),
 });
 
+/** The commands that `undo` can take back. */
+export const typedCommands = listOf(fields({ line: text, atUs: time, inputs: count }));
+
 const witness = fields({ evidence: textMap, outcomes: textMap, commands: texts, deletedPods: optional(texts) });
 
 const activity = fields({
@@ -106,6 +109,6 @@ export const lesson = fields({
     incident: optional(incident),
     isUnproved: optional(flag),
   }),
-  commands: listOf(fields({ line: text, atUs: time, inputs: count })),
+  commands: typedCommands,
   solvedAt: optional(text),
 });

@@ -2,7 +2,8 @@
 
 import type { Gateway } from '../../../../shell/laptop/gateway.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
-import type { History, TypedCommand } from '../../../cluster/time/history.ts';
+import type { History } from '../../../cluster/time/history.ts';
+import type { TypedCommand } from '../../../cluster/time/history-view.ts';
 import type { TutorShell } from '../../../cluster/tutor-shell.ts';
 import type { LastCommand } from '../../subject/last-command.ts';
 import { Footprint } from './footprint.ts';

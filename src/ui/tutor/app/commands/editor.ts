@@ -56,7 +56,7 @@ function keepCluster(tutor: AppChannel, { options, run, sandbox }: EditorParts):
   const { screen, text } = tutor.model();
   if (run()) options().lessons.keep();
   else if (screen === 'exam') options().exams?.keep();
-  else if (screen === 'sandbox') sandbox.save();
+  else if (screen === 'sandbox') sandbox.keep();
   const problem = run()?.saveProblem;
   if (problem) tutor.say(text.save.problem(problem));
 }

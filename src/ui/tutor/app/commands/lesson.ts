@@ -1,10 +1,12 @@
 /** The effects on a lesson that also need the workspaces, the list or the project: what opens next, and `undo`. */
 
+import { fileList } from '../../../../shell/laptop/home/name-list.ts';
 import type { DifferenceView, UndoneCommand } from '../../../cluster/time/history-view.ts';
 import { clip } from '../../../words/line.ts';
 import { offerAgainFrom } from '../../modes/lesson/commands.ts';
 import type { Coach } from '../../modes/lesson/notes/coach.ts';
 import type { ProjectControls } from '../../modes/project/project-view.ts';
+import { projectWords } from '../../modes/project/words.ts';
 import type { LessonList } from '../../modes/workspaces/lesson-list.ts';
 import type { Workspaces } from '../../modes/workspaces/workspaces.ts';
 import type { Folding } from '../../prompt/shell/folding.ts';
@@ -57,7 +59,7 @@ export function workCommands(tutor: AppChannel, parts: WorkParts) {
       const project = parts.project();
       shell()?.interrupt();
       project?.keep();
-      const command = tutor.cluster.undo('asBefore');
+      const command = tutor.cluster.undo('asBefore', !project);
       if (!command && workspaces.returnToOwnCluster()) return;
       if (!command) return tutor.say(tutor.model().text.learning.nothingToUndo);
       // A late remark would be about a cluster that no longer exists.
@@ -76,9 +78,16 @@ export function workCommands(tutor: AppChannel, parts: WorkParts) {
 }
 
 /** @returns the undone command and its most important reverted change, if that is short */
-function describeUndone({ line, changes }: UndoneCommand, text: Text): string {
+function describeUndone({ line, changes, kept }: UndoneCommand, text: Text): string {
+  const { language, learning } = text;
+  const pathsOf = (isCopy: boolean) => kept.flatMap((each) => (each.isCopy === isCopy ? each.path : []));
+  const [copies, staying] = [pathsOf(true), pathsOf(false)];
+  if (staying.length > 0 && copies.length === 0 && changes.length === 0)
+    return learning.onlyNewFiles(fileList(staying, language));
+  const undone = learning.undone(clip(firstLineOf(line), longestQuote));
+  if (copies.length > 0) return `${undone} · ${projectWords[language].undoneCopies(fileList(copies, language))}`;
   const change = changes.slice(0, 1).map(describeChange).join();
-  return `${text.learning.undone(clip(firstLineOf(line), longestQuote))}${change === '' || change.length > longestQuote ? '' : ` (${change})`}`;
+  return `${undone}${change === '' || change.length > longestQuote ? '' : ` (${change})`}`;
 }
 
 /** @returns for example `deployment default/web spec.replicas 0 → 3` */

@@ -17,13 +17,8 @@ export function remoteOf(tutor: Tutor): Remote {
       const task = tutor.model().exam?.openTask?.task;
       return task && `${task.id} ${task.world.seed}`;
     },
-    hasUnchangedWebsite: () => tutor.sandbox.isUnchangedWebsite,
+    sandbox: tutor.sandbox,
     adviseOn: (document) => tutor.coach?.adviseOn(document) ?? document,
-    keepSandbox() {
-      tutor.sandbox.save();
-      return tutor.sandbox.file?.name;
-    },
-    isSandboxReplaced: () => tutor.sandbox.file?.isReplaced() === true,
     typed: () => tutor.shell?.terminal.editor.history ?? [],
     async open(id) {
       await untilLoaded();

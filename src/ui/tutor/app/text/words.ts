@@ -35,6 +35,10 @@ const english = {
   Every command:       k8s-descompuesto --help
 `,
   quitAgain: (key: string) => `${key} again quits. Your progress is saved.`,
+  quitUnsavedCluster: (key: string) =>
+    `Your cluster could not be saved. Type \`share\` in it to get a text that you can keep. ${key} again quits without it.`,
+  quitUnstored: (key: string) =>
+    `This browser could not store your work. The menu at the top (F10) downloads it. ${key} again quits without it.`,
   quitUnsaved: (key: string) => `${key} again quits. Your progress is not saved yet.`,
 };
 
@@ -71,6 +75,10 @@ const spanish: AppWords = {
   Todos los comandos:         k8s-descompuesto --help
 `,
   quitAgain: (key) => `Pulsa ${key} otra vez para salir. Tu progreso está guardado.`,
+  quitUnsavedCluster: (key) =>
+    `No se pudo guardar tu clúster. Escribe \`share\` en él para obtener un texto que puedes conservar. Repite ${key} para salir sin él.`,
+  quitUnstored: (key) =>
+    `Este navegador no pudo guardar tu trabajo. El menú de arriba (F10) lo descarga. Repite ${key} para salir sin él.`,
   quitUnsaved: (key) => `Pulsa ${key} otra vez para salir. Tu progreso aún no está guardado.`,
 };
 

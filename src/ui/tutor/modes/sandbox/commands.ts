@@ -1,29 +1,31 @@
 /** Commands of the sandbox menus: inject a fault; save, share and reopen a cluster; write a demo. */
 
-import { quotePath } from '../../../../platform/path.ts';
+import { fileNameOf, quotePath } from '../../../../platform/path.ts';
 import { keyFolderBeside } from '../../../../shell/laptop/sessions/exact-state.ts';
 import { sessionFromText } from '../../../../shell/laptop/sessions/session-text.ts';
 import { tryToOpen } from '../../../../shell/laptop/sessions/try-session.ts';
-import { createWorld, NAMED_CLUSTERS } from '../../../../sim/cluster/world.ts';
+import { createWorld, NAMED_CLUSTERS, type World } from '../../../../sim/cluster/world.ts';
 import { formatTime } from '../../../words/format-time.ts';
 import type { Channel } from '../../core/channel.ts';
 import type { EventOf } from '../../core/common-events.ts';
 import type { MenuKind } from '../../core/screens.ts';
+import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import type { PromptEvents } from '../../prompt/prompt-state.ts';
 import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
 import {
-  lastMomentPath,
+  fileName,
   momentName,
+  outputPath,
   sandboxDirectory,
   saveDemo,
   saveMoment,
 } from '../../saving/clusters/sandbox-files.ts';
-import { keepLastAside } from '../../saving/clusters/unopened-session.ts';
+import { readOwnSandbox, startOfSaved } from '../../saving/clusters/saved-sandbox.ts';
 import { saveWords } from '../../saving/save-words.ts';
 import { visitFromLaptop, websiteLesson } from '../website/website-world.ts';
-import { type MenuChoice, type MenuEvents, type MenuModel, menuRows } from './menu.ts';
+import { clusterNames, type MenuChoice, type MenuEvents, type MenuModel, menuRows } from './menu.ts';
 import type { Sandbox, SandboxOptions } from './sandbox.ts';
-import { sandboxWords } from './words.ts';
+import { aboutSavedStart, sandboxWords } from './words.ts';
 
 interface MenuParts {
   readonly sandbox: Sandbox;
@@ -90,22 +92,30 @@ export function menuCommands(
     );
   };
   const proposedName = () => `${tutor.cluster.cluster().name}-${timeNow()}`;
-  /** @returns the path; undefined after showing an error */
-  const saveAs = (name: string) => {
+  const saveAs = async (name: string) => {
     const path = saveMoment(files, directory, name, tutor.cluster.save(keyFolder()));
-    // After an error too: the learner has been told, and must be able to leave this cluster.
-    sandbox.markAsSaved();
-    if (typeof path === 'string') return path;
-    tutor.say(aboutSaving().problem(path));
-    return undefined;
+    if (typeof path !== 'string') return tutor.say(`${aboutSaving().problem(path)} ${words().unsaved}`);
+    if (!download) return tutor.say(words().saved(path));
+    if (await files.flush?.()) return tutor.say(words().savedInBrowser);
+    download(fileNameOf(path), files.read(path) ?? '');
+    files.remove(path);
+    tutor.say(words().downloaded(fileNameOf(path)));
   };
+  /** The cluster that could not be saved when the learner last chose another one. */
+  let unsaved: ClusterProvider | undefined;
   /** One Enter in the menu replaces the sandbox's cluster, so a changed cluster is saved first. */
   const replaceCluster = async (openOther: () => Promise<void> | void) => {
-    if (!sandbox.hasUnsavedChanges) return openOther();
-    const path = saveAs(proposedName());
-    if (path === undefined) return tutor.send({ type: 'overlays.closed' });
+    const problem = sandbox.keep();
+    const { cluster, isChanged, place } = sandbox;
+    if (problem && unsaved !== cluster) {
+      unsaved = cluster;
+      sandbox.takeNotices();
+      tutor.send({ type: 'overlays.closed' });
+      return tutor.say([aboutSaving().problem(problem), words().unsaved, words().unsavedBeforeReplacing].join(' '));
+    }
     await openOther();
-    tutor.say(words().previousKept(momentName(path)));
+    if (isChanged && !problem && place.path !== undefined && place.path !== sandbox.place.path)
+      tutor.say(words().previousKept(momentName(place.path)));
   };
   const share = () => {
     type('share', true);
@@ -113,18 +123,22 @@ export function menuCommands(
     tutor.say(download ? sharedInBrowser : shared);
   };
   const openFile = async (path: string) => {
-    const opened = await tryToOpen(await sessionFromText(files.read(path) ?? '', brotli), {
+    const own = readOwnSandbox(files, directory, path);
+    const opened = await tryToOpen(await sessionFromText(own?.text ?? files.read(path) ?? '', brotli), {
       keyFolder: keyFolder(),
       onShare: (share) => tutor.send({ type: 'loading.progressed', sticky: words().opening(Math.floor(100 * share)) }),
     });
-    if (!opened.ok) {
-      const aside = path === lastMomentPath(directory) ? keepLastAside(files, directory, opened) : undefined;
-      return tutor.say(aside ? aboutSaving().keptAside(aside) : words().unopened(opened));
-    }
-    const { world, continued, lost } = opened;
-    sandbox.replaceCluster(world, true, lost);
+    if (!opened.ok) return tutor.say(words().unopened(opened));
+    const start = await startOfSaved(platform, opened, path, own);
+    sandbox.replaceCluster(start);
     enterSandbox();
-    tutor.say(continued ? words().continued(lost, continued.isTooLong) : words().opened(formatTime(world.now, false)));
+    tutor.say(aboutSavedStart(start, tutor.state.language));
+  };
+  const deleteFile = (path: string) => {
+    files.remove(path);
+    files.remove(outputPath(progressPath, momentName(path)));
+    tutor.send({ type: 'menu.navigated', path: [] });
+    tutor.say(files.stat(path) ? words().notDeleted(path) : words().deleted(momentName(path)));
   };
   const tell = (work: Promise<void>) =>
     tutor.load(
@@ -138,13 +152,17 @@ export function menuCommands(
         return type(choice.line, choice.isWhole);
       case 'cluster':
         return void replaceCluster(() => {
-          sandbox.replaceCluster(createWorld(NAMED_CLUSTERS[choice.name], 1), false, []);
+          sandbox.replaceCluster({ world: worldOfMenu(choice.name), folder: sharedFolder }, choice.name);
           enterSandbox();
         }).catch((error) => tutor.fail(error));
       case 'website':
         return void tell(replaceCluster(() => enterWebsite(tutor, sandbox, enterSandbox)));
       case 'open':
         return void tell(replaceCluster(() => openFile(choice.path)));
+      case 'page':
+        return tutor.send({ type: 'menu.navigated', path: choice.path });
+      case 'delete':
+        return deleteFile(choice.path);
       case 'demo':
         return void tell(makeDemo());
       case 'save':
@@ -156,11 +174,8 @@ export function menuCommands(
   return {
     faults: () => open('faults'),
     sandboxMenu: () => open('sandbox'),
-    saveAs(_how: string, typed: string) {
-      const path = saveAs(fileName(typed) || proposedName());
-      const { saved, savedInBrowser } = words();
-      if (path !== undefined) tutor.say(download ? savedInBrowser : saved(path));
-    },
+    saveAs: (_how: string, typed: string) =>
+      void saveAs(fileName(typed) || proposedName()).catch((error) => tutor.fail(error)),
     menuChoose() {
       const row = menuRows(tutor.model())[tutor.state.menu.row];
       if (row && !tutor.model().isLoading) choose(row.choice);
@@ -168,17 +183,15 @@ export function menuCommands(
   };
 }
 
+/** @returns undefined unless the menu offers a new cluster of this name */
+export function worldOfMenu(name: string | undefined): World | undefined {
+  const known = clusterNames.find((each) => each === name);
+  return known && createWorld(NAMED_CLUSTERS[known], 1);
+}
+
 /** Replaces the sandbox's cluster with a new copy of the first screen's website, and opens the sandbox. */
 export async function enterWebsite(tutor: Channel, sandbox: Sandbox, enterSandbox: () => void): Promise<void> {
   await sandbox.replaceByWebsite();
   enterSandbox();
   tutor.say(sandboxWords[tutor.state.language].invitation);
-}
-
-/** @returns the typed name as a valid file name */
-function fileName(typed: string): string {
-  return typed
-    .replace(/[\s/\\:*?"<>|]+/g, '-')
-    .replace(/^[.-]+/, '')
-    .slice(0, 100);
 }

@@ -1,6 +1,6 @@
 /** The two sandbox menus: faults to inject, and actions for the whole cluster. */
 
-import { formatTime } from '../../../words/format-time.ts';
+import { formatDate, formatTime } from '../../../words/format-time.ts';
 import { holds } from '../../../words/matching.ts';
 import type { CommonModel, CommonState } from '../../core/common-state.ts';
 import type { MenuKind } from '../../core/screens.ts';
@@ -23,6 +23,8 @@ export interface MenuModel extends CommonModel {
   readonly state: CommonState & PromptState & { readonly menu: MenuState };
   /** @returns the clusters saved in the sandbox */
   savedMoments(): readonly SavedMoment[];
+  /** @returns the file of the sandbox's cluster */
+  sandboxPath(): string | undefined;
 }
 
 export type MenuChoice =
@@ -31,7 +33,9 @@ export type MenuChoice =
   /** A command for the shell; `isWhole` is false if the user must complete it. */
   | { readonly kind: 'command'; readonly line: string; readonly isWhole: boolean }
   | { readonly kind: 'cluster'; readonly name: (typeof clusterNames)[number] }
-  | { readonly kind: 'open'; readonly path: string }
+  | { readonly kind: 'delete' | 'open'; readonly path: string }
+  /** Another page of the sandbox's menu. */
+  | { readonly kind: 'page'; readonly path: readonly string[] }
   | { readonly kind: 'demo' | 'save' | 'share' | 'website' };
 
 export interface MenuRow {
@@ -40,7 +44,7 @@ export interface MenuRow {
   readonly choice: MenuChoice;
 }
 
-const clusterNames = ['single', 'small', 'ha', 'big', 'lab', 'bare', 'cloud', 'pair'] as const;
+export const clusterNames = ['single', 'small', 'ha', 'big', 'lab', 'bare', 'cloud', 'pair'] as const;
 
 export function menuRows(model: MenuModel): readonly MenuRow[] {
   const { filters } = model.state.find;
@@ -72,8 +76,29 @@ function faultRows({ state, cluster }: MenuModel): readonly MenuRow[] {
   ];
 }
 
-function sandboxRows({ state, cluster, savedMoments }: MenuModel): readonly MenuRow[] {
+function sandboxRows({ state, cluster, sandboxPath, savedMoments }: MenuModel): readonly MenuRow[] {
   const sandbox = sandboxWords[state.language];
+  const saved = savedMoments();
+  // The open cluster would be saved again at once.
+  const others = saved.filter(({ path }) => path !== sandboxPath());
+  const dateOf = ({ changedAtMs }: SavedMoment) => formatDate(changedAtMs, state.language);
+  const [page, chosen] = state.menu.path;
+  const toDelete = others.find(({ name }) => name === chosen);
+  if (toDelete)
+    return [
+      { label: sandbox.deleteNo, about: '', choice: { kind: 'page', path: [] } },
+      {
+        label: sandbox.deleteYes(toDelete.name),
+        about: dateOf(toDelete),
+        choice: { kind: 'delete', path: toDelete.path },
+      },
+    ];
+  if (page !== undefined)
+    return others.map((each) => ({
+      label: each.name,
+      about: dateOf(each),
+      choice: { kind: 'page', path: [page, each.name] },
+    }));
   const time = formatTime(cluster.clock().atUs, false);
   return [
     { label: sandbox.save, about: sandbox.saveAbout(time), choice: { kind: 'save' } },
@@ -87,8 +112,26 @@ function sandboxRows({ state, cluster, savedMoments }: MenuModel): readonly Menu
       }),
     ),
     { label: `${sandbox.newCluster} ${sandbox.website}`, about: sandbox.websiteAbout, choice: { kind: 'website' } },
-    ...savedMoments().map(
-      ({ name, path }): MenuRow => ({ label: `${sandbox.open} ${name}`, about: path, choice: { kind: 'open', path } }),
+    ...saved.map(
+      (each): MenuRow => ({
+        label: `${sandbox.open} ${each.name}`,
+        about: others.includes(each) ? dateOf(each) : `${dateOf(each)} · ${sandbox.thisOne}`,
+        choice: { kind: 'open', path: each.path },
+      }),
     ),
+    ...(others.length > 0
+      ? [
+          {
+            label: sandbox.delete,
+            about: sandbox.deleteAbout,
+            choice: { kind: 'page', path: [sandbox.delete] },
+          } as const,
+        ]
+      : []),
   ];
+}
+
+export function menuTitle({ state }: MenuModel): string {
+  const { faultMenu, title } = sandboxWords[state.language];
+  return [state.menu.kind === 'faults' ? faultMenu : title, ...state.menu.path].join(' ▸ ');
 }

@@ -1,120 +1,119 @@
-/** The cluster of the sandbox, and its saved file. The cluster stands still while a lesson is open. */
+/** The cluster of the sandbox, and its saver. The cluster stands still while a lesson is open. */
 import type { TutorPlatform } from '../../../../platform/platform.ts';
-import type { World } from '../../../../sim/cluster/world.ts';
+import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
-import { type LastCluster, openLastCluster } from '../../saving/clusters/last-cluster.ts';
-import {
-  hasLastMoment,
-  lastMoment,
-  type SavedMoment,
-  sandboxDirectory,
-  savedMoments,
-} from '../../saving/clusters/sandbox-files.ts';
-import { type KeptAside, keepLastAside } from '../../saving/clusters/unopened-session.ts';
+import { type SavedMoment, sandboxDirectory, savedMoments } from '../../saving/clusters/sandbox-files.ts';
+import { type SandboxNotice, SandboxSaver } from '../../saving/clusters/sandbox-saver.ts';
+import type { SandboxStart } from '../../saving/clusters/saved-sandbox.ts';
 
 export interface SandboxOptions {
   readonly platform: TutorPlatform;
   readonly progressPath: string;
-  /** The name under which the sandbox saves its cluster (default `last-cluster`). */
-  readonly sandboxName?: string | undefined;
+  /** The sandbox's first cluster, if the command line or the link names one. */
+  readonly sandboxStart?: SandboxStart | undefined;
   /** Creates a cluster for the sandbox. */
-  readonly openCluster: (world?: World, isOld?: boolean, lost?: readonly string[]) => ClusterProvider;
+  readonly openCluster: (start: SandboxStart) => ClusterProvider;
   /** Opens a new copy of the first screen's cluster, for the sandbox. */
   readonly openWebsite?: (() => Promise<ClusterProvider>) | undefined;
 }
 
+/** What opens the sandbox's cluster again: its file, or else the name of a new cluster. Without both, it is what the tutor was started with. */
+export interface SandboxPlace {
+  readonly path?: string | undefined;
+  readonly newCluster?: string | undefined;
+  /** The path of its real folder. */
+  readonly folder?: string | undefined;
+}
+
+/** The name of the first screen's cluster. */
+const WEBSITE = 'website';
+
+interface OpenCluster {
+  readonly cluster: ClusterProvider;
+  readonly saver: SandboxSaver;
+  readonly place: SandboxPlace;
+}
+
 export class Sandbox {
+  /** True from the moment at which the learner enters the sandbox until they open a lesson. */
+  wasOpenedLast = false;
   readonly #options: SandboxOptions;
-  readonly #directory: string;
-  #cluster: ClusterProvider | undefined;
-  /** The cluster that was last opened as the first screen's website. */
-  #website: ClusterProvider | undefined;
-  #file: LastCluster | undefined;
-  /** The names under which the cluster was saved, because another tutor had taken its file. */
-  readonly #copies: string[] = [];
-  /** The changes that the cluster had when it was opened from the menu, or saved there. */
-  #savedChanges = '';
+  readonly #notices: SandboxNotice[] = [];
+  #open: OpenCluster | undefined;
 
   constructor(options: SandboxOptions) {
     this.#options = options;
-    this.#directory = sandboxDirectory(options.progressPath);
   }
 
   get cluster(): ClusterProvider {
-    this.#cluster ??= this.#options.openCluster();
-    return this.#cluster;
+    const { openCluster, platform, sandboxStart } = this.#options;
+    if (this.#open) return this.#open.cluster;
+    const start = { folder: platform.sharedFolder, ...sandboxStart };
+    return this.#take(openCluster(start), start, undefined);
   }
 
-  /** Undefined until the learner has entered the sandbox. */
-  get file(): LastCluster | undefined {
-    return this.#file;
-  }
-
-  /** Whether a cluster was saved when the learner last left the sandbox. */
-  get hasLastCluster(): boolean {
-    return hasLastMoment(this.#options.platform.files, this.#directory);
-  }
-
-  savedMoments(): readonly SavedMoment[] {
-    return savedMoments(this.#options.platform.files, this.#directory);
-  }
-
-  /** @param isOld  true for a saved world, which starts paused */
-  replaceCluster(world: World, isOld: boolean, lost: readonly string[]): void {
-    this.#cluster = this.#options.openCluster(world, isOld, lost);
-    this.markAsSaved();
-  }
-
-  async replaceByWebsite(): Promise<void> {
-    this.#website = await this.#options.openWebsite?.();
-    this.#cluster = this.#website ?? this.#cluster;
-    this.markAsSaved();
+  get place(): SandboxPlace {
+    return { ...this.#open?.place, path: this.#open?.saver.path };
   }
 
   get isWebsite(): boolean {
-    return this.#website !== undefined && this.#cluster === this.#website;
+    return this.#open?.place.newCluster === WEBSITE;
   }
 
-  /** Such a cluster can be opened again without a file, so it must not replace the saved one. */
-  get isUnchangedWebsite(): boolean {
-    return this.isWebsite && this.#changes() === '';
+  /** Whether the learner has changed the cluster since it was opened. */
+  get isChanged(): boolean {
+    return this.#open?.saver.isChanged === true;
   }
 
-  /** Whether another cluster would replace work that has no name in the menu. */
-  get hasUnsavedChanges(): boolean {
-    return ![this.#savedChanges, ''].includes(this.#changes());
+  /** Why the last save has failed. */
+  get problem(): SaveProblem | undefined {
+    return this.#open?.saver.problem;
   }
 
-  markAsSaved(): void {
-    this.#savedChanges = this.#changes();
+  get hasOtherClusters(): boolean {
+    return this.savedMoments().some(({ path }) => path !== this.place.path);
   }
 
-  /** Call when the learner first gets a prompt in this cluster. @returns the saved file, if it had to be set aside */
-  claimFile(): KeptAside | undefined {
-    const { platform, progressPath, sandboxName = lastMoment } = this.#options;
-    const aside = keepLastAside(platform.files, this.#directory);
-    this.#file?.leaveCopy();
-    this.#file ??= openLastCluster(platform.files, progressPath, sandboxName, (name) => this.#copies.push(name));
-    return aside;
+  savedMoments(): readonly SavedMoment[] {
+    const { platform, progressPath } = this.#options;
+    return savedMoments(platform.files, sandboxDirectory(progressPath));
   }
 
-  /** Saves the cluster for the next start. */
-  save(): void {
-    this.#file?.save(this.cluster);
+  /** Call `keep` first. @param newCluster  its name, unless it is a saved one */
+  replaceCluster(start: SandboxStart, newCluster?: string): void {
+    this.#take(this.#options.openCluster(start), start, newCluster);
   }
 
-  saveIfChanged(): void {
-    if (this.#changes() !== '') this.save();
+  /** Call `keep` first. */
+  async replaceByWebsite(): Promise<void> {
+    const { openWebsite, platform } = this.#options;
+    if (openWebsite) this.#take(await openWebsite(), { folder: platform.sharedFolder }, WEBSITE);
   }
 
-  /** @returns the names of the copies since the last call */
-  takeCopies(): readonly string[] {
-    return this.#copies.splice(0);
+  /** @param isBusy  a command is running */
+  saveIfDue(isBusy: boolean): void {
+    this.#open?.saver.saveIfDue(isBusy);
   }
 
-  /** @returns the learner's commands that changed the cluster, and its faults, as a text to compare; empty without any */
-  #changes(): string {
-    const marks = this.#cluster?.history.marks() ?? [];
-    return marks.flatMap(({ atUs, kind }) => (kind === 'command' || kind === 'fault' ? `${kind} ${atUs}` : [])).join();
+  /** Saves the learner's work now. @returns the problem if that failed */
+  keep(): SaveProblem | undefined {
+    return this.#open?.saver.keep();
+  }
+
+  /** @returns what has happened to the cluster's file since the last call */
+  takeNotices(): readonly SandboxNotice[] {
+    return this.#notices.splice(0);
+  }
+
+  #take(cluster: ClusterProvider, start: SandboxStart, newCluster: string | undefined): ClusterProvider {
+    const { platform, progressPath } = this.#options;
+    const options = {
+      files: platform.files,
+      progressPath,
+      onNotice: (notice: SandboxNotice) => this.#notices.push(notice),
+    };
+    const saver = new SandboxSaver(cluster, newCluster, start, options);
+    this.#open = { cluster, saver, place: { newCluster, folder: start.folder?.path } };
+    return cluster;
   }
 }

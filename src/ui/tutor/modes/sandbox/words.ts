@@ -1,8 +1,12 @@
 /** The words of the sandbox and of its menus. */
 
 import type { OpenFailure } from '../../../../shell/laptop/sessions/session-text.ts';
-import type { Bilingual } from '../../../../sim/lib/language.ts';
+import type { Bilingual, Language } from '../../../../sim/lib/language.ts';
 import { atBugTracker } from '../../../../sim/lib/project-address.ts';
+import { formatTime } from '../../../words/format-time.ts';
+import type { SandboxNotice } from '../../saving/clusters/sandbox-saver.ts';
+import type { SandboxStart } from '../../saving/clusters/saved-sandbox.ts';
+import { saveWords } from '../../saving/save-words.ts';
 
 /** Texts of the sandbox and its menus. */
 const english = {
@@ -27,6 +31,13 @@ const english = {
   invitation:
     'A visitor asks for this website every second. Switch a node off, or delete a pod. `undo` takes it back, and `menu` has empty clusters.',
   open: 'Open:',
+  thisOne: 'open now',
+  delete: 'Delete a saved cluster',
+  deleteAbout: 'choose one, and confirm',
+  deleteNo: 'No, keep it',
+  deleteYes: (name: string) => `Yes, delete ${name} for good`,
+  deleted: (name: string) => `${name} is deleted.`,
+  notDeleted: (path: string) => `${path} cannot be deleted; check the permissions of its folder.`,
   clusters: {
     single: '1 control plane, 1 worker',
     small: '1 control plane, 3 workers',
@@ -40,6 +51,11 @@ const english = {
   saved: (path: string) => `Saved in ${path}`,
   shared: '`copy` copies the text. It opens with: k8s-descompuesto --state TEXT',
   savedInBrowser: 'Saved in this browser; this menu opens it.',
+  downloaded: (file: string) =>
+    `This browser could not store the moment, so it is downloaded as ${file}. The menu at the top (F10) imports it.`,
+  unsaved: '`share` prints this cluster as a text that you can keep.',
+  unsavedBeforeReplacing: 'Choose the other cluster again to leave this one unsaved.',
+  savedNow: 'Your cluster is saved now.',
   sharedInBrowser: '`copy` copies the text. The menu at the top (F10) makes a link of it.',
   name: 'Name',
   demoName: 'my-demo',
@@ -55,10 +71,11 @@ const english = {
     otherSeed: 'A demo has its own random seed, so its pods may run on other nodes.',
     leftOut: (command: string) => `\`${command}\` is left out; add its change by hand.`,
   },
-  lastKept: 'Your last cluster was kept: `menu` opens it.',
+  lastKept: 'Your earlier clusters are kept: `menu` opens them.',
   previousKept: (name: string) => `Your previous cluster was kept as ${name}: \`menu\` opens it.`,
   opening: (percent: number) => `Replaying it, up to where it was saved: ${percent} %`,
   opened: (time: string) => `This is the moment that was saved: ${time}. \`pause\` lets time run.`,
+  resumed: 'This is your cluster, as you left it.',
   stillOpening: (percent: number) =>
     `Replaying a long session: ${percent} %. Ctrl-C stops it; the file stays as it is.`,
   continued: (lost: readonly string[], isTooLong = false) =>
@@ -108,6 +125,13 @@ const spanish: SandboxWords = {
   invitation:
     'Un visitante pide este sitio web cada segundo. Apaga un nodo o borra un pod. `deshacer` lo revierte, y en `menú` hay clústeres vacíos.',
   open: 'Abrir:',
+  thisOne: 'abierto ahora',
+  delete: 'Borrar un clúster guardado',
+  deleteAbout: 'elige uno y confirma',
+  deleteNo: 'No, conservarlo',
+  deleteYes: (name) => `Sí, borrar ${name} para siempre`,
+  deleted: (name) => `Se borró ${name}.`,
+  notDeleted: (path) => `No se puede borrar ${path}; revisa los permisos de su carpeta.`,
   clusters: {
     single: '1 control plane, 1 nodo',
     small: '1 control plane, 3 nodos',
@@ -121,6 +145,11 @@ const spanish: SandboxWords = {
   saved: (path) => `Guardado en ${path}`,
   shared: '`copiar` copia el texto. Se abre con: k8s-descompuesto --state TEXTO',
   savedInBrowser: 'Guardado en este navegador; este menú lo abre.',
+  downloaded: (file) =>
+    `Este navegador no pudo guardar el momento, así que se descargó como ${file}. El menú de arriba (F10) lo importa.`,
+  unsaved: '`share` imprime este clúster como un texto que puedes conservar.',
+  unsavedBeforeReplacing: 'Elige otra vez el otro clúster para dejar este sin guardar.',
+  savedNow: 'Tu clúster ya está guardado.',
   sharedInBrowser: '`copiar` copia el texto. El menú de arriba (F10) crea un enlace.',
   name: 'Nombre',
   demoName: 'mi-demo',
@@ -137,10 +166,11 @@ const spanish: SandboxWords = {
     otherSeed: 'Una demo tiene su propia semilla aleatoria, así que sus pods pueden correr en otros nodos.',
     leftOut: (command) => `\`${command}\` queda fuera; añade su cambio a mano.`,
   },
-  lastKept: 'Tu último clúster se guardó: con `menú` lo abres.',
+  lastKept: 'Tus clústeres anteriores se conservan: con `menú` los abres.',
   previousKept: (name) => `Tu clúster anterior se guardó como ${name}: con \`menú\` lo abres.`,
   opening: (percent) => `Recuperando el momento guardado: ${percent} %`,
   opened: (time) => `Este es el momento guardado: ${time}. Con \`pausa\` el tiempo sigue.`,
+  resumed: 'Este es tu clúster, tal como lo dejaste.',
   stillOpening: (percent) => `Repitiendo una sesión larga: ${percent} %. Ctrl-C la detiene; el archivo no cambia.`,
   continued: (lost, isTooLong = false) =>
     `${isTooLong ? 'La historia de este momento es demasiado larga para repetirla' : 'Otra versión guardó este momento'}: sigue desde ahí con sus componentes reiniciados, y no se puede rebobinar más atrás.${lost.length === 0 ? '' : ` No se pudo conservar: ${lost.join(', ')}. Esos programas terminaron, o empiezan de nuevo sin lo que tenían en memoria.`}`,
@@ -166,3 +196,20 @@ const spanish: SandboxWords = {
 };
 
 export const sandboxWords: Bilingual<SandboxWords> = { en: english, es: spanish };
+
+/** @returns what to say when a saved cluster is opened; empty for a new one */
+export function aboutSavedStart(
+  { continued, isOld, isRunning, lost = [], own, world }: SandboxStart,
+  language: Language,
+) {
+  const words = sandboxWords[language];
+  if (continued) return words.continued(lost, continued.isTooLong);
+  if (own) return words.resumed;
+  return world && isOld && !isRunning ? words.opened(formatTime(world.now, false)) : '';
+}
+
+export function describeSandboxNotice(notice: SandboxNotice, language: Language): string {
+  const [words, save] = [sandboxWords[language], saveWords[language]];
+  if (notice.kind === 'renamed') return save.otherTutor.sandbox(notice.name);
+  return notice.kind === 'saved' ? words.savedNow : `${save.problem(notice.problem)} ${words.unsaved}`;
+}

@@ -5,6 +5,7 @@ import type { Note } from '../../prompt/shell/scrollback.ts';
 import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
 import type { TextDocument } from '../../prompt/text-editor/document.ts';
 import type { LessonRun } from '../lesson/open/open-lesson.ts';
+import type { Sandbox } from '../sandbox/sandbox.ts';
 
 export interface Remote {
   language(): Language;
@@ -13,15 +14,10 @@ export interface Remote {
   cluster(): ClusterProvider;
   shell(): ShellPane | undefined;
   isInSandbox(): boolean;
-  /** The sandbox has the first screen's website, and the user has not changed it. */
-  hasUnchangedWebsite(): boolean;
+  readonly sandbox: Pick<Sandbox, 'keep' | 'place' | 'problem' | 'wasOpenedLast'>;
   isInTalk(): boolean;
   /** Names the open task of an exam, with its values. */
   examTask(): string | undefined;
-  /** Saves the sandbox. @returns its name in the sandbox's menu */
-  keepSandbox(): string | undefined;
-  /** Whether another tutor has saved its own cluster under that name. */
-  isSandboxReplaced(): boolean;
   /** The lines typed into the shell, oldest first. */
   typed(): readonly string[];
   /** Opens a lesson; resolves when it is on the screen. */

@@ -10,7 +10,6 @@ import type { Channel } from '../../core/channel.ts';
 import type { CommonModel, CommonState } from '../../core/common-state.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
-import { saveWords } from '../../saving/save-words.ts';
 import { chapterOfEnd } from '../course/chapter-end.ts';
 import type { LessonSummary } from '../course/lesson-summary.ts';
 import type { TextPage } from '../course/text-page.ts';
@@ -121,7 +120,7 @@ export class Workspaces {
     else if (id === undefined) {
       const isFirstVisit = !this.#sandbox && !this.#options.isSandbox;
       this.#enterSandbox();
-      if (isFirstVisit && this.#parts.sandbox.hasLastCluster) tutor.say(sandboxWords[this.#language].lastKept);
+      if (isFirstVisit && this.#parts.sandbox.hasOtherClusters) tutor.say(sandboxWords[this.#language].lastKept);
     } else if (last?.run?.id === id && !last.run.isFinished && !last.run.isContinuedElsewhere()) {
       this.#enter(last);
       this.#compareMark(sharedMark);
@@ -157,13 +156,13 @@ export class Workspaces {
   beginWithWebsite(): void {
     const tutor = this.#tutor;
     const { isOnlyLesson, isSandbox, openWebsite } = this.#options;
-    const hasCluster = this.#sandbox || isSandbox || this.#parts.sandbox.hasUnsavedChanges;
+    const hasCluster = this.#sandbox || isSandbox || this.#parts.sandbox.isChanged;
     if (hasCluster || isOnlyLesson || !openWebsite || tutor.model().isLoading) {
       tutor.begin(undefined);
       return;
     }
     const opening = enterWebsite(tutor, this.#parts.sandbox, this.enterNewSandbox).then(() => {
-      if (this.#parts.sandbox.hasLastCluster) tutor.say(sandboxWords[this.#language].lastKept);
+      if (this.#parts.sandbox.hasOtherClusters) tutor.say(sandboxWords[this.#language].lastKept);
     });
     void tutor.load(opening, websiteWords[this.#language].preparing);
   }
@@ -287,6 +286,7 @@ export class Workspaces {
     const { page, run } = workspace;
     this.#interrupt();
     this.#setOpen(workspace);
+    this.#parts.sandbox.wasOpenedLast = !page && !run;
     // An exercise cannot be presented.
     const screen = page ? 'textPage' : !run ? 'sandbox' : this.#parts.isPresented(run.id) ? 'talk' : 'lesson';
     this.#tutor.send({ type: 'workspace.opened', screen });
@@ -329,9 +329,6 @@ export class Workspaces {
     const markdown = this.#parts.sandbox.isWebsite ? closeUps : `${about} ${closeUps}`;
     if (isNew) this.#sandbox.shell.tell({ tone: 'info', markdown });
     this.#enter(this.#sandbox);
-    const aside = isNew ? this.#parts.sandbox.claimFile() : undefined;
-    const save = saveWords[this.#language];
-    if (aside) this.#tutor.say(`${save.lastCluster} ${save.keptAside(aside)}`);
   }
 }
 

@@ -4,14 +4,8 @@ import type { LessonPlay } from '../../../../lessons/run/lesson-play.ts';
 import { hashOfSteps } from '../../../../lessons/run/script/hash-of-steps.ts';
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import { hashText } from '../../../../sim/kernel/hash.ts';
+import { SavePace, saveAgainMs, saveEveryMs } from './save-pace.ts';
 import type { LessonFile, SavedLesson } from './saved-lesson.ts';
-
-/** Saving the cluster may take at most 1/20 of the time, so that it is not noticeable. */
-export const savingShare = 20;
-/** Interval for saving changes made outside the tutor's shell, such as by the user's own kubectl. */
-export const saveEveryMs = 30_000;
-/** Interval for trying again after a save has failed. */
-const saveAgainMs = 3_000;
 
 /** When, and in which cluster, the learner started. */
 type Beginning = Pick<SavedLesson, 'beganAtUs' | 'describedAs' | 'inputsBefore'>;
@@ -26,7 +20,8 @@ export class ClusterSaver {
   #run: LessonPlay;
   #beginning: Beginning;
   #commandsEnded = 0;
-  #lastSave: { readonly work: string; readonly inputs: number; readonly atMs: number; readonly tookMs: number };
+  #lastSave: { readonly work: string; readonly inputs: number };
+  readonly #pace = new SavePace();
 
   /** @param left  the saved lesson that this run continues */
   constructor(file: LessonFile | undefined, run: LessonPlay, left: SavedLesson | undefined) {
@@ -35,7 +30,7 @@ export class ClusterSaver {
     this.#run = run;
     this.#beginning = beginningOf(run, left);
     // Until the learner does something, the lesson can be opened again as it is now.
-    this.#lastSave = { work: this.#work(), inputs: world.inputCount, atMs: 0, tookMs: 0 };
+    this.#lastSave = { work: this.#work(), inputs: world.inputCount };
     file?.begin(world, run.state);
   }
 
@@ -50,11 +45,11 @@ export class ClusterSaver {
 
   /** Events of the cluster itself need no save, because the simulation repeats them. */
   isDue(): boolean {
-    const { atMs, inputs, tookMs, work } = this.#lastSave;
-    const sinceMs = performance.now() - atMs;
+    const { inputs, work } = this.#lastSave;
+    const sinceMs = this.#pace.sinceSaveMs;
     const isOld = sinceMs > saveEveryMs && this.#run.prepared.world.inputCount !== inputs;
     const isOwed = this.problem !== undefined && sinceMs > saveAgainMs;
-    return sinceMs > tookMs * savingShare && (isOld || isOwed || this.#work() !== work);
+    return this.#pace.allowsSave && (isOld || isOwed || this.#work() !== work);
   }
 
   /** @returns what `save` would write beside the cluster */
@@ -64,12 +59,11 @@ export class ClusterSaver {
   }
 
   save(rest: Rest): void {
-    if (!this.#file) return;
+    const file = this.#file;
+    if (!file) return;
     const { world } = this.#run.prepared;
-    const startMs = performance.now();
-    this.problem = this.#file.save(world, this.lessonOf(rest));
-    const atMs = performance.now();
-    this.#lastSave = { work: this.#work(), inputs: world.inputCount, atMs, tookMs: atMs - startMs };
+    this.problem = this.#pace.measure(() => file.save(world, this.lessonOf(rest)));
+    this.#lastSave = { work: this.#work(), inputs: world.inputCount };
   }
 
   remove(): void {

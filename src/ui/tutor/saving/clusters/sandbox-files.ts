@@ -6,6 +6,8 @@ import type { SaveProblem } from '../../../../platform/save-problem.ts';
 export interface SavedMoment {
   readonly name: string;
   readonly path: string;
+  /** Epoch milliseconds. */
+  readonly changedAtMs: number;
 }
 
 const ending = '.k8sd';
@@ -18,23 +20,16 @@ export function sandboxDirectory(progressPath: string): string {
 /** @returns the path, or the problem if saving failed */
 export function saveMoment(files: Files, directory: string, name: string, text: string): string | SaveProblem {
   const path = freeMomentPath(files, directory, name);
-  return files.save(path, `${text}\n`) ?? path;
-}
-
-/** File name of the session saved automatically when the user leaves the sandbox. */
-export const lastMoment = 'last-cluster';
-
-/** Also true for the numbered names, which a second tutor uses. */
-export function isLastMoment(name: string | undefined): boolean {
-  return name?.replace(/-\d+$/, '') === lastMoment;
+  return files.save(path, `${text}\n`, true) ?? path;
 }
 
 export function momentPath(directory: string, name: string): string {
   return joinPath(directory, `${name}${ending}`);
 }
 
-export function lastMomentPath(directory: string): string {
-  return momentPath(directory, lastMoment);
+/** The page keeps the shell's last output of a cluster in this file. */
+export function outputPath(progressPath: string, name: string): string {
+  return joinPath(folderOf(progressPath), 'output', `${name}.json`);
 }
 
 /** @returns the name that the sandbox's menu shows for a file */
@@ -42,8 +37,12 @@ export function momentName(path: string): string {
   return fileNameOf(path).slice(0, -ending.length);
 }
 
-export function hasLastMoment(files: Files, directory: string): boolean {
-  return files.stat(lastMomentPath(directory)) !== undefined;
+/** @returns the text as a valid file name, which may be empty */
+export function fileName(text: string): string {
+  return text
+    .replace(/[\s\p{Cc}/\\:*?"<>|]+/gu, '-')
+    .replace(/^[.-]+/, '')
+    .slice(0, 100);
 }
 
 /** Numbers the name if it is taken. @returns the path, or the problem if saving failed */
@@ -57,9 +56,8 @@ export function savedMoments(files: Files, directory: string): readonly SavedMom
   return (files.list(directory) ?? [])
     .filter((name) => name.endsWith(ending))
     .map((name) => ({ name: momentName(name), path: joinPath(directory, name) }))
-    .map((moment) => ({ moment, changedAtMs: files.stat(moment.path)?.changedAtMs ?? 0 }))
-    .sort((a, b) => b.changedAtMs - a.changedAtMs)
-    .map(({ moment }) => moment);
+    .map((moment) => ({ ...moment, changedAtMs: files.stat(moment.path)?.changedAtMs ?? 0 }))
+    .sort((a, b) => b.changedAtMs - a.changedAtMs);
 }
 
 /** @returns a path with this name, numbered if necessary, at which there is no file yet */

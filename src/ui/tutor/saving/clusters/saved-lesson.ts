@@ -12,7 +12,7 @@ import { keyFolderBeside, sessionWithState } from '../../../../shell/laptop/sess
 import { type OpenFailure, type ReadSession, sessionFromJson } from '../../../../shell/laptop/sessions/session-text.ts';
 import { tryToOpen } from '../../../../shell/laptop/sessions/try-session.ts';
 import { isChange, type World } from '../../../../sim/cluster/world.ts';
-import type { TypedCommand } from '../../../cluster/time/history.ts';
+import type { TypedCommand } from '../../../cluster/time/history-view.ts';
 import { readOwnFile } from '../set-aside.ts';
 import { momentName, sandboxDirectory, saveMoment } from './sandbox-files.ts';
 import { type SharedFile, shareFile } from './shared-file.ts';
@@ -61,7 +61,6 @@ export function shareLessonFile(
   const { isTaken, leaveCopy, remove, save } = shareFile({
     files,
     path: savedLessonPath(progressPath, id),
-    isPrivate: true,
     copy: { directory: sandboxDirectory(progressPath), name: id },
     onCopy,
     // A tutor also saves when it is only left open, hidden or closed.

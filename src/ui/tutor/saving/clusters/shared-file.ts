@@ -4,12 +4,12 @@
  */
 import type { Files } from '../../../../platform/files.ts';
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
-import { freeMomentPath, momentName } from './sandbox-files.ts';
+import { OwnMoment } from './own-moment.ts';
+import { momentName } from './sandbox-files.ts';
 
 interface SharedFileOptions {
   readonly files: Files;
   readonly path: string;
-  readonly isPrivate: boolean;
   /** The sandbox's folder, and the name for a copy there. */
   readonly copy: { readonly directory: string; readonly name: string };
   /** Called once for each copy, with its name in the sandbox's menu. */
@@ -19,8 +19,6 @@ interface SharedFileOptions {
 }
 
 export interface SharedFile {
-  /** The name of the copy that the last save went to, if it did. */
-  readonly copyName: string | undefined;
   /** Whether the file holds another tutor's work. */
   isTaken(): boolean;
   /** @param text  a session. @returns the problem if saving failed */
@@ -32,9 +30,10 @@ export interface SharedFile {
 }
 
 /** The file's present content counts as already read by this process. */
-export function shareFile({ files, path, isPrivate, copy, onCopy, addsNothing }: SharedFileOptions): SharedFile {
+export function shareFile({ files, path, copy, onCopy, addsNothing }: SharedFileOptions): SharedFile {
   let known = { text: files.read(path), isTaken: false };
-  let copied: { readonly path: string; readonly text: string } | undefined;
+  const newCopy = () => new OwnMoment(files, copy.directory, copy.name);
+  let copied = newCopy();
 
   const isTaken = () => {
     const text = files.read(path);
@@ -42,35 +41,28 @@ export function shareFile({ files, path, isPrivate, copy, onCopy, addsNothing }:
     return known.isTaken;
   };
   const saveCopy = (text: string) => {
-    // Another tutor may have opened the copy and saved it again.
-    const own = copied && files.read(copied.path) === copied.text ? copied.path : undefined;
-    const target = own ?? freeMomentPath(files, copy.directory, copy.name);
-    const problem = files.save(target, text, isPrivate);
-    if (problem) return problem;
-    copied = { path: target, text };
-    if (own === undefined) onCopy(momentName(target));
-    return undefined;
+    const before = copied.path;
+    const problem = copied.save(text);
+    if (copied.path !== undefined && copied.path !== before) onCopy(momentName(copied.path));
+    return problem;
   };
   const save = (text: string) => {
     if (isTaken()) return saveCopy(text);
-    const problem = files.save(path, text, isPrivate);
+    const problem = files.save(path, text, true);
     if (problem) return problem;
     known = { text, isTaken: false };
-    copied = undefined;
+    copied = newCopy();
     return undefined;
   };
 
   return {
-    get copyName() {
-      return copied && momentName(copied.path);
-    },
     isTaken,
     save: (text) => (files.whileLocked ? files.whileLocked(path, () => save(text)) : save(text)),
     remove() {
       if (!isTaken()) files.remove(path);
     },
     leaveCopy() {
-      copied = undefined;
+      copied = newCopy();
     },
   };
 }

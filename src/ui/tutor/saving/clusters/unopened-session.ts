@@ -1,9 +1,9 @@
 /** Keeps a file with a session that the tutor cannot continue from, before the tutor saves another under that name. */
 import type { Files } from '../../../../platform/files.ts';
 import { fileNameOf } from '../../../../platform/path.ts';
-import { type OpenFailure, sessionFromJson } from '../../../../shell/laptop/sessions/session-text.ts';
-import { readOwnFile, setAside } from '../set-aside.ts';
-import { lastMomentPath, momentName, saveMoment } from './sandbox-files.ts';
+import type { OpenFailure } from '../../../../shell/laptop/sessions/session-text.ts';
+import { setAside } from '../set-aside.ts';
+import { momentName, saveMoment } from './sandbox-files.ts';
 
 export interface KeptAside {
   readonly isNewer: boolean;
@@ -29,19 +29,4 @@ export function keepAside(
   const file = bug === undefined ? setAside(files, path, isNewer ? 'newer' : 'damaged') : path;
   const copy = whole && file !== fileNameOf(path) && saveMoment(files, whole.directory, whole.name, whole.text.trim());
   return { isNewer, place, bug, file, moment: typeof copy === 'string' ? momentName(copy) : undefined };
-}
-
-/**
- * Makes room for saving the sandbox's last cluster, if the file of the previous one cannot be opened.
- * @param failed  the failure of an attempt to open the session
- */
-export function keepLastAside(files: Files, directory: string, failed?: OpenFailure): KeptAside | undefined {
-  const path = lastMomentPath(directory);
-  const text = readOwnFile(files, path);
-  if (text === undefined) return undefined;
-  const read = failed ?? sessionFromJson(text);
-  if (read.ok) return undefined;
-  // The sandbox replaces this file whenever it is left, so a cluster that another version can open needs a copy.
-  const name = read.problem === 'newer' ? 'newer-cluster' : read.problem === 'bug' && 'unopened-cluster';
-  return keepAside(files, path, read, name ? { directory, name, text } : undefined);
 }

@@ -22,7 +22,7 @@ import { attemptsOfExam } from '../../../../lessons/skills/attempt.ts';
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import type { ShellOptions } from '../../../../shell/laptop/shell.ts';
 import { hashText } from '../../../../sim/kernel/hash.ts';
-import { saveEveryMs, savingShare } from '../clusters/cluster-saver.ts';
+import { SavePace, saveEveryMs } from '../clusters/save-pace.ts';
 import { keepAside } from '../clusters/unopened-session.ts';
 import { examScoreOf, scoresIn } from '../progress/exam-scores.ts';
 import { setAside } from '../set-aside.ts';
@@ -104,7 +104,8 @@ export class SittingSaver {
   #result: { readonly grades: Grades; readonly percent: number | undefined } | undefined;
   #hasCommandEnded = false;
   #lastSave = { atMs: 0, marks: '' };
-  readonly #clusterSaves = new Map<TaskCluster, Work & { readonly atMs: number; readonly tookMs: number }>();
+  readonly #clusterSaves = new Map<TaskCluster, Work & { readonly atMs: number }>();
+  readonly #pace = new SavePace();
   /** The clusters that were open when the exam was handed in. Grading opens the others, but does not change them. */
   #clustersAtEnd: readonly (TaskCluster | undefined)[] | undefined;
   /** Set once the grades are saved. The files never change after that. */
@@ -178,7 +179,7 @@ export class SittingSaver {
     if (!last || this.isHandedIn || (this.#hasCommandEnded && now.change !== last.change)) return true;
     const sinceMs = performance.now() - last.atMs;
     const hasWork = now.change !== last.change || now.lines !== last.lines;
-    return sinceMs > last.tookMs * savingShare && (hasWork || sinceMs > saveEveryMs);
+    return this.#pace.allowsSave && (hasWork || sinceMs > saveEveryMs);
   }
 
   #save(isDue: (cluster: TaskCluster) => boolean): SaveProblem | undefined {
@@ -212,12 +213,10 @@ export class SittingSaver {
   #writeClusters(isDue: (cluster: TaskCluster) => boolean): SaveProblem | undefined {
     for (const [index, cluster] of this.#clusters().entries()) {
       if (!cluster || isSameWork(workIn(cluster), this.#clusterSaves.get(cluster)) || !isDue(cluster)) continue;
-      const startMs = performance.now();
       this.#clusterSaves.delete(cluster);
-      const problem = this.#taskFiles.saveCluster(index, cluster);
+      const problem = this.#pace.measure(() => this.#taskFiles.saveCluster(index, cluster));
       if (problem) return problem;
-      const atMs = performance.now();
-      this.#clusterSaves.set(cluster, { ...workIn(cluster), atMs, tookMs: atMs - startMs });
+      this.#clusterSaves.set(cluster, { ...workIn(cluster), atMs: performance.now() });
     }
     return undefined;
   }

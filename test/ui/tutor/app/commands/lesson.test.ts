@@ -39,7 +39,7 @@ test.each<Row>([
 });
 
 const undoing = (line: string, ...changes: object[]) => ({
-  cluster: { undo: (clock: string) => clock === 'asBefore' && { line, changes } },
+  cluster: { undo: (clock: string) => clock === 'asBefore' && { line, changes, kept: [] } },
   workspaces: { returnToOwnCluster: () => true },
 });
 const removed = (subject: string, kind = 'object') => ({ kind, subject, change: 'removed', fields: [] });

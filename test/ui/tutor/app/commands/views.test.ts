@@ -107,7 +107,7 @@ test('a cluster is attached once, until another one is on the screen', async () 
 function withEditors(parts: Parts) {
   const editors = new Editors(undefined, undefined);
   const stub = stubTutor((spy) => ({
-    sandbox: { save: spy('save sandbox') },
+    sandbox: { keep: spy('save sandbox') },
     options: { editors, lessons: { keep: spy('save lesson') }, exams: { keep: spy('save exam') } },
     ...parts,
   }));

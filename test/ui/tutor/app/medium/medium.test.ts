@@ -57,18 +57,13 @@ test.each([
   ]);
 });
 
-test.each([true, false])(
-  'the remote reads whether the tutor is in a talk, in the sandbox and replaced there: %s',
-  (isSo) => {
-    const sandbox = { file: { isReplaced: () => isSo } };
-    const remote = remoteOf({
-      options: { talk: isSo || undefined },
-      model: () => ({ screen: isSo ? 'sandbox' : 'lesson' }),
-      sandbox,
-    } as never);
-    expect([remote.isInTalk(), remote.isInSandbox(), remote.isSandboxReplaced()]).toEqual([isSo, isSo, isSo]);
-  },
-);
+test.each([true, false])('the remote reads whether the tutor is in a talk, and in the sandbox: %s', (isSo) => {
+  const remote = remoteOf({
+    options: { talk: isSo || undefined },
+    model: () => ({ screen: isSo ? 'sandbox' : 'lesson' }),
+  } as never);
+  expect([remote.isInTalk(), remote.isInSandbox()]).toEqual([isSo, isSo]);
+});
 
 test('the remote waits until the tutor is free, and opens only another lesson', async () => {
   fakeTimeouts();

@@ -69,7 +69,7 @@ export class Computer {
       },
       async undo() {
         project.keep();
-        const undone = cluster.undo();
+        const undone = cluster.undo('paused', false);
         if (undone) await project.undoFiles();
         return undone?.line;
       },

@@ -3,9 +3,10 @@
 import { expect, test } from 'vitest';
 import { createCommands } from '../../../../../src/ui/tutor/app/create-tutor.ts';
 import { menuRows } from '../../../../../src/ui/tutor/modes/sandbox/menu.ts';
+import { savedMoments } from '../../../../../src/ui/tutor/saving/clusters/sandbox-files.ts';
 import { memoryFiles, memoryPlatform } from '../../../../support/memory-platform.ts';
 import { callsOf, type Row, spies } from '../../app/commands/give.ts';
-import { type Parts, type Spy, saveProblem, stubTutor, text } from '../../stub-tutor.ts';
+import { type Parts, type Spy, saveProblem, settle, stubTutor, text } from '../../stub-tutor.ts';
 
 const { sandbox } = text;
 const choices: Record<string, { asks: string; words: string[] }> = {
@@ -21,7 +22,7 @@ const faults = (...names: string[]) => ({
 
 const base = (spy: Spy): Parts => ({
   options: { platform: memoryPlatform() },
-  model: { savedMoments: () => [] },
+  model: { savedMoments: () => [], sandboxPath: () => undefined },
   cluster: {
     faults: faults(),
     clock: () => ({ atUs: 5_000_000 }),
@@ -29,7 +30,7 @@ const base = (spy: Spy): Parts => ({
     save: () => '{}',
   },
   shell: spies(spy, 'submit suggest'),
-  sandbox: { markAsSaved: () => {}, replaceByWebsite: spy('website') },
+  sandbox: { keep: () => undefined, takeNotices: () => [], place: {}, cluster: {}, replaceByWebsite: spy('website') },
   workspaces: { enterNewSandbox: spy('enter') },
 });
 
@@ -58,11 +59,12 @@ const talking = (isOffstage: boolean) => ({
 });
 const name = 'small-0-00-05';
 const pathOf = (file: string) => `/state/sandbox/${file}.k8sd`;
-const inBrowser = { options: { platform: { files: { ...memoryFiles(), save: () => undefined }, download: () => {} } } };
+const inBrowser = {
+  options: { platform: { files: { ...memoryFiles(), flush: async () => true }, download: () => {} } },
+};
 const diskFull = { options: { platform: { files: { ...memoryFiles(), save: () => saveProblem } } } };
-const unsaved = `say ${text.save.problem(saveProblem)}`;
+const unsaved = `say ${text.save.problem(saveProblem)} ${sandbox.unsaved}`;
 const website = menu('sandbox', sandbox.websiteAbout);
-const changed = { sandbox: { hasUnsavedChanges: true } };
 
 test.each<Row>([
   ['faults', {}, [opened('faults')]],
@@ -92,10 +94,9 @@ test.each<Row>([
   ['menuChoose', website, ['website', 'load', 'enter', `say ${sandbox.invitation}`]],
   [
     'menuChoose',
-    { ...website, ...changed },
-    ['website', 'load', 'enter', `say ${sandbox.invitation}`, `say ${sandbox.previousKept(name)}`],
+    { ...website, sandbox: { keep: () => saveProblem } },
+    ['overlays.closed', `${unsaved} ${sandbox.unsavedBeforeReplacing}`, 'load'],
   ],
-  ['menuChoose', { ...website, ...changed, ...diskFull }, [unsaved, 'overlays.closed', 'load']],
   [
     'menuChoose',
     { ...website, sandbox: { replaceByWebsite: () => Promise.reject(new Error('no file')) } },
@@ -111,13 +112,13 @@ test.each<Row>([
 
 test.each([
   [sandbox.demoAbout, ['overlays.closed', `say ${sandbox.noCommands}`]],
-  ['/state/empty', [`say ${sandbox.unopened({ ok: false, problem: 'foreign' })}`]],
+  ['Open: old', [`say ${sandbox.unopened({ ok: false, problem: 'foreign' })}`]],
 ])('the row "%s" says why nothing came of it', async (query, expected) => {
   let loading: unknown;
   const { calls, tutor } = stubTutor((spy) => ({
     ...base(spy),
     ...menu('sandbox', query),
-    model: { savedMoments: () => [{ name: 'old', path: '/state/empty.k8sd' }] },
+    model: { savedMoments: () => [{ name: 'old', path: '/state/empty.k8sd', changedAtMs: 0 }], sandboxPath: () => '' },
     load: (work: unknown) => {
       loading = work;
     },
@@ -125,4 +126,51 @@ test.each([
   createCommands(tutor).menuChoose('', '');
   await loading;
   expect(calls).toEqual(expected);
+});
+
+test('a moment that the browser cannot store is downloaded, and is not listed', async () => {
+  const files = { ...memoryFiles(), flush: async () => false };
+  const { calls, tutor } = stubTutor((spy) => ({
+    ...base(spy),
+    options: { platform: { files, download: spy('download') } },
+  }));
+  createCommands(tutor).saveAs('', 'mine');
+  await settle();
+  expect([calls, files.list('/state/sandbox')]).toEqual([
+    ['download mine.k8sd {}\n', `say ${sandbox.downloaded('mine.k8sd')}`],
+    undefined,
+  ]);
+});
+
+test('the menu lists each cluster with its date, and deletes one only after a yes', () => {
+  const files = memoryFiles();
+  for (const name of ['old', 'open']) files.save(pathOf(name), '{}');
+  const changedAtMs = new Date(2027, 0, 8, 19, 5).getTime();
+  const { tutor } = stubTutor((spy) => ({
+    ...base(spy),
+    ...menu('sandbox'),
+    options: { platform: { files } },
+    model: {
+      savedMoments: () => savedMoments(files, '/state/sandbox').map((moment) => ({ ...moment, changedAtMs })),
+      sandboxPath: () => pathOf('open'),
+    },
+  }));
+  const rows = () => menuRows(tutor.model()).map(({ about, label }) => `${label} | ${about}`);
+  const choose = (row: number) => {
+    Object.assign(tutor, { state: { ...tutor.state, menu: { ...tutor.state.menu, row } } });
+    createCommands(tutor).menuChoose('', '');
+  };
+  const date = 'Jan 8, 2027, 19:05';
+  expect(rows().slice(-3, -1)).toEqual([`Open: old | ${date}`, `Open: open | ${date} · open now`]);
+  for (const [answer, left] of [
+    [0, ['old.k8sd', 'open.k8sd']],
+    [1, ['open.k8sd']],
+  ] as const) {
+    choose(rows().length - 1);
+    expect(rows()).toEqual([`old | ${date}`]);
+    choose(0);
+    expect(rows()).toEqual(['No, keep it | ', `Yes, delete old for good | ${date}`]);
+    choose(answer);
+    expect(files.list('/state/sandbox')).toEqual(left);
+  }
 });

@@ -139,8 +139,8 @@ test('the entry Sandbox opens the website by node, and only `map` changes the ar
     return shown();
   };
   const afterLine = (line: string) => type(line).then(shown);
-  expect([shown(), app.tutor.sandbox.isUnchangedWebsite]).toEqual(['byNode', true]);
+  expect([shown(), app.tutor.sandbox.isChanged]).toEqual(['byNode', false]);
   expect(await afterLine('kubectl scale deployment web --replicas=4')).toBe('byNode');
   expect([afterMap(), await afterLine('kubectl cordon node-1')]).toEqual(['byOwner', 'byOwner']);
-  expect([afterMap(), app.tutor.sandbox.isUnchangedWebsite]).toEqual(['byNode', false]);
+  expect([afterMap(), app.tutor.sandbox.isChanged]).toEqual(['byNode', true]);
 });

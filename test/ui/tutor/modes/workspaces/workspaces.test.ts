@@ -7,10 +7,9 @@ import { memoryPlatform } from '../../../../support/memory-platform.ts';
 import { inMode, withProject } from '../lesson/in-mode.ts';
 
 const text = textFor('en');
-const LAST = '/state/sandbox/last-cluster.k8sd';
 
-function toyCluster(marks: object[] = []) {
-  return { marks, shell: () => ({ prompt: () => '$ ' }), history: { marks: () => marks }, save: () => 'a session' };
+function toyCluster() {
+  return { shell: () => ({ prompt: () => '$ ' }), history: { changeCount: 0, commands: [] } };
 }
 
 /** A tutor without machines and lists. It notes the screens that it opens, the lessons that it loads, and what it says. */
@@ -222,18 +221,17 @@ test.each([
   expect(await after(() => workspaces.loadReview({ isBegun } as never, () => isWanted))).toEqual(calls);
 });
 
-test('the first visit of the sandbox names the last cluster, and says if that is damaged', async () => {
-  const { begin, options, sandbox } = start();
-  options.platform.files.save(LAST, '{');
-  expect(await begin()).toEqual(['sandbox', expect.stringContaining('last-cluster.k8sd.damaged-1')]);
-  sandbox.save();
-  expect(await begin()).toEqual(['sandbox']);
-  for (const isSandbox of [false, true]) {
-    const other = start({ isSandbox });
-    vi.spyOn(other.sandbox, 'hasLastCluster', 'get').mockReturnValue(true);
-    expect(await other.begin()).toEqual(isSandbox ? ['sandbox'] : ['sandbox', text.sandbox.lastKept]);
-  }
-});
+test.each([false, true])(
+  'the first visit of the sandbox says that earlier clusters are kept, unless it begins there: %s',
+  async (isSandbox) => {
+    const { begin, options } = start({ isSandbox });
+    options.platform.files.save('/state/sandbox/small.k8sd', '{}');
+    expect([await begin(), await begin()]).toEqual([
+      isSandbox ? ['sandbox'] : ['sandbox', text.sandbox.lastKept],
+      ['sandbox'],
+    ]);
+  },
+);
 
 test.each<[object, boolean, boolean]>([
   [{}, false, true],
@@ -247,38 +245,7 @@ test.each<[object, boolean, boolean]>([
   expect(await after(() => workspaces.beginWithWebsite())).toEqual(
     isWebsite ? ['sandbox', text.sandbox.invitation] : ['sandbox'],
   );
-  expect([sandbox.isWebsite, sandbox.isUnchangedWebsite]).toEqual([isWebsite, isWebsite]);
-});
-
-test.each([
-  ['command', true],
-  ['fault', true],
-  ['goal', false],
-])('the mark of a %s is a change of the sandbox: %s', async (kind, isChange) => {
-  const website = toyCluster();
-  const { options, sandbox } = start({ openWebsite: async () => website });
-  expect(sandbox.isWebsite).toBe(false);
-  await sandbox.replaceByWebsite();
-  sandbox.claimFile();
-  website.marks.push({ kind, atUs: 1 });
-  sandbox.saveIfChanged();
-  expect([sandbox.hasUnsavedChanges, !sandbox.isUnchangedWebsite, sandbox.hasLastCluster]).toEqual([
-    isChange,
-    isChange,
-    isChange,
-  ]);
-  sandbox.markAsSaved();
-  expect([sandbox.hasUnsavedChanges, sandbox.file?.isReplaced()]).toEqual([false, false]);
-  options.platform.files.save(LAST, 'of another tutor');
-  expect(sandbox.file?.isReplaced()).toBe(true);
-  sandbox.save();
-  expect([sandbox.file?.isReplaced(), sandbox.file?.name, sandbox.takeCopies()]).toEqual([
-    false,
-    'last-cluster-2',
-    ['last-cluster-2'],
-  ]);
-  sandbox.replaceCluster({} as never, false, []);
-  expect(sandbox.isWebsite).toBe(false);
+  expect(sandbox.isWebsite).toBe(isWebsite);
 });
 
 test("leaving a project stops its try and its command, and keeps the learner's work", async () => {

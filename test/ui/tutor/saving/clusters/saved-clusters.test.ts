@@ -5,7 +5,7 @@ import { openCluster } from '../../../../../src/lessons/start/open-cluster.ts';
 import type { World } from '../../../../../src/sim/cluster/world.ts';
 import { openTalk, recentTalk, type SavedTalk } from '../../../../../src/ui/tutor/modes/talk/player/saved-talk.ts';
 import { ClusterSaver } from '../../../../../src/ui/tutor/saving/clusters/cluster-saver.ts';
-import { isLastMoment, saveDemo, savedMoments } from '../../../../../src/ui/tutor/saving/clusters/sandbox-files.ts';
+import { saveDemo, savedMoments } from '../../../../../src/ui/tutor/saving/clusters/sandbox-files.ts';
 import {
   openSavedLesson,
   type SavedLesson,
@@ -13,7 +13,6 @@ import {
   shareLessonFile,
 } from '../../../../../src/ui/tutor/saving/clusters/saved-lesson.ts';
 import { shareFile } from '../../../../../src/ui/tutor/saving/clusters/shared-file.ts';
-import { keepLastAside } from '../../../../../src/ui/tutor/saving/clusters/unopened-session.ts';
 import { diskThatFills } from '../disk.ts';
 
 const PROGRESS = '/state/progress.json';
@@ -120,26 +119,10 @@ test('a talk continues within an hour, and no bookmark lies after its cluster', 
   expect(opened && 'opened' in opened && opened.talk.progress.bookmarks).toEqual([...early, now, now]);
 });
 
-test.each([
-  [{}, undefined, undefined],
-  [{ version: 99 }, undefined, aside('last-cluster.k8sd.newer-1', { moment: 'newer-cluster' })],
-  [{ format: '' }, undefined, aside('last-cluster.k8sd.damaged-1')],
-  [
-    {},
-    { ok: false, problem: 'bug', error: 'oops' } as const,
-    aside('/box/last-cluster.k8sd', { bug: 'oops', moment: 'unopened-cluster' }),
-  ],
-])("the sandbox's last cluster with %j and the failure %j is kept as %j", (change, failure, kept) => {
-  const disk = diskThatFills();
-  expect(keepLastAside(disk, '/box', failure)).toBeUndefined();
-  disk.save('/box/last-cluster.k8sd', JSON.stringify({ ...session, ...change }));
-  expect(keepLastAside(disk, '/box', failure)).toEqual(kept);
-});
-
-test('a file that cannot be renamed stays, and gets no copy at each start', () => {
+test('a file that cannot be renamed stays, and gets no copy at each start', async () => {
   const disk = { ...diskThatFills(), rename: () => false };
-  disk.save('/box/last-cluster.k8sd', JSON.stringify({ ...session, version: 99 }));
-  expect(keepLastAside(disk, '/box')).toEqual({ isNewer: true, file: 'last-cluster.k8sd' });
+  disk.save('/state/lessons/a.json', JSON.stringify({ ...session, lesson, version: 99 }));
+  expect(await openSavedLesson(disk, PROGRESS, 'a', () => {})).toEqual({ isNewer: true, file: 'a.json' });
 });
 
 test('the menu lists the sessions, newest first, and a taken name gets a number', () => {
@@ -148,32 +131,30 @@ test('the menu lists the sessions, newest first, and a taken name gets a number'
   const stat = (path: string) => ({ kind: 'file', bytes: 0, changedAtMs: path.length }) as const;
   expect(savedMoments({ ...disk, stat }, '/box').map(({ name }) => name)).toEqual(['ccc', 'dd', 'a']);
   expect(['a', 'b'].map((name) => saveDemo(disk, '/box', name, ''))).toEqual(['/box/a-2.md', '/box/b.md']);
-  expect(['last-cluster', 'last-cluster-2', 'mine'].map(isLastMoment)).toEqual([true, true, false]);
 });
 
 test.each([true, false])(
   'a shared file that is taken (%s) returns the problem of a full disk, and names no copy',
   (isTaken) => {
     const disk = diskThatFills();
+    const onCopy = vi.fn();
     const file = shareFile({
       files: disk,
       path: '/file',
-      isPrivate: false,
       copy: { directory: '/box', name: 'copy' },
-      onCopy: () => {},
+      onCopy,
     });
     if (isTaken) disk.save('/file', 'theirs');
     disk.isFull = true;
-    expect([file.save('mine')?.cause, file.copyName]).toEqual(['full', undefined]);
+    expect([file.save('mine')?.cause, onCopy.mock.calls]).toEqual(['full', []]);
   },
 );
 
 test.each<[string, number, boolean]>([
   ['nothing', 30_001, false],
   ['goal', 1_000, false],
-  ['command', 200, false],
-  ['command', 201, true],
-  ['step', 201, true],
+  ['command', 0, true],
+  ['step', 0, true],
   ['input', 30_000, false],
   ['input', 30_001, true],
   ['failure', 3_000, false],

@@ -17,7 +17,7 @@ function computer() {
   return {
     files,
     told,
-    open: () => shareFile({ files, path: '/kept/file', isPrivate: false, copy, onCopy }),
+    open: () => shareFile({ files, path: '/kept/file', copy, onCopy }),
     present: () => shareTalkFile(files, '/kept', onCopy),
     menu: () =>
       Object.fromEntries(savedMoments(files, copy.directory).map(({ name, path }) => [name, files.read(path)?.trim()])),

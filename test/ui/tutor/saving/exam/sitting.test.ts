@@ -147,8 +147,7 @@ test('the clock is saved every two seconds, a flag or a changing command at once
   expect(await writtenBy(() => Object.assign(saver.sitting.tasks[1]!, { isFlagged: true }))).toBe('sitting.json');
   expect(await writtenBy(() => type(saver, 0, 'true'))).toBe('cluster-1.json sitting.json');
   expect(await writtenBy(() => type(saver, 0, 'kubectl create configmap one'))).toContain('cluster-1.json');
-  expect(await writtenBy(() => type(saver, 0, 'echo'))).not.toContain('cluster-1.json');
-  expect(await writtenBy(wait(2_001))).toBe('cluster-1.json sitting.json');
+  expect(await writtenBy(() => type(saver, 0, 'echo'))).toContain('cluster-1.json');
   expect(await writtenBy(wait(2_001))).toBe('sitting.json');
   disk.isFull = true;
   expect([await writtenBy(wait(2_001)), await writtenBy(wait(1))]).toEqual(['sitting.json', '']);

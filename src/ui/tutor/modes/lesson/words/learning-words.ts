@@ -65,7 +65,8 @@ const english = {
     skipTask: (how: string) => `The task is still open. \`${how}\` again goes on without it.`,
   },
   undone: (line: string) => `Undone: ${line}`,
-  nothingToUndo: 'You have changed nothing yet that could be undone.',
+  onlyNewFiles: (files: string) => `You keep ${files}. Type \`undo\` again to take back the change before that.`,
+  nothingToUndo: 'There is no change that can be undone.',
   /** Heads the commands of a demo that its audience does not see. */
   preparation: 'Preparation',
   wayBack: {
@@ -174,7 +175,8 @@ const spanish: LearningWords = {
     skipTask: (how) => `La tarea sigue pendiente. Repite \`${how}\` para seguir sin ella.`,
   },
   undone: (line) => `Deshecho: ${line}`,
-  nothingToUndo: 'Todavía no has cambiado nada que se pueda deshacer.',
+  onlyNewFiles: (files) => `Conservas ${files}. Escribe \`deshacer\` otra vez para revertir el cambio anterior.`,
+  nothingToUndo: 'No hay ningún cambio que se pueda deshacer.',
   preparation: 'Preparación',
   wayBack: {
     inBrowser: 'Abre esta lección en tu navegador.',

@@ -4,7 +4,7 @@ import type { SharedFiles } from '../../../../../platform/shared-folder.ts';
 import { HOME } from '../../../../../shell/laptop/home/real-files.ts';
 import type { ShellOptions } from '../../../../../shell/laptop/shell.ts';
 import { describeFault, type World } from '../../../../../sim/cluster/world.ts';
-import type { TypedCommand } from '../../../../cluster/time/history.ts';
+import type { TypedCommand } from '../../../../cluster/time/history-view.ts';
 import { WorldProvider, type WorldProviderOptions } from '../../../live-cluster/provider.ts';
 import { changesBetween } from '../../../saving/projects/changes.ts';
 import type { ProjectStore } from '../../../saving/projects/project-store.ts';
