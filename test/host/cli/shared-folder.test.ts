@@ -76,6 +76,15 @@ test('undo keeps an edit of a file that the same command has copied', async () =
   expect(output).toBe('a:1\na.undone-1:mine\n');
 });
 
+test('a text that undo keeps is still known to quote a private file', async () => {
+  const { gateway, shell, world } = enter(booted.fork(), {
+    sharedFolder: openSharedFolder(folderWith({ '.env': 'a=1' })),
+  });
+  const cluster = new WorldProvider({ world, gateway, openShell: () => shell, speed: 1, earliestUs: world.now });
+  await cluster.shell().run('cat .env > copy', () => {}, new AbortController().signal);
+  expect([cluster.undo()?.kept.map(({ path }) => path), cluster.revealed.used]).toEqual([['~/copy'], ['.env']]);
+});
+
 test('going back in time keeps the files, and their copy is nothing to undo', async () => {
   const { run, world } = open(folderWith({ a: '1\n' }));
   const history = new History(world, { earliestUs: 0, onBranchChange() {}, playedWorld: () => undefined });

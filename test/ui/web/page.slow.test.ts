@@ -673,7 +673,7 @@ inBrowser('each task of an exam has its own drafts, and the menu has no link to 
   expect([items?.includes('Export progress'), items?.includes('this moment')]).toEqual([true, false]);
 });
 
-inBrowser('the page asks before a reload only if the running exam cannot be stored', VARIATION, async () => {
+inBrowser('the page asks before a reload only if the learner’s work cannot be stored', VARIATION, async () => {
   const learner = await visit(`${await serveWeb()}#view=exam&path=CKAD`);
   const asks = () => learner.page.evaluate("!dispatchEvent(new Event('beforeunload', { cancelable: true }))");
   await learner.sees('Practice for CKAD');
@@ -684,7 +684,7 @@ inBrowser('the page asks before a reload only if the running exam cannot be stor
     await worker.evaluate(
       "IDBObjectStore.prototype.put = () => { throw new DOMException('', 'QuotaExceededError'); }; 0",
     );
-  await learner.sees('This browser cannot store your progress');
+  await learner.sees('This browser cannot store your work');
   expect(await asks()).toBe(true);
 });
 
@@ -699,10 +699,53 @@ inBrowser('progress that could not be stored is stored when the page is hidden',
   await inWorkers(`self.realPut = IDBObjectStore.prototype.put;
     IDBObjectStore.prototype.put = () => { throw new DOMException('', 'QuotaExceededError'); }; 0`);
   await learner.enters('next');
-  await learner.sees('This browser cannot store your progress');
+  await learner.sees('This browser cannot store your work');
   expect(await stored()).toBe(before);
   await inWorkers('IDBObjectStore.prototype.put = self.realPut; 0');
   await page.evaluate(`Object.defineProperty(document, 'hidden', { value: true });
     document.dispatchEvent(new Event('visibilitychange'))`);
   await expect.poll(stored, { timeout: 30_000 }).not.toBe(before);
+});
+
+inBrowser('a reload keeps the sandbox with its undo and its running clock, and no cluster replaces it', async () => {
+  const learner = await visit(`${await serveWeb()}#view=sandbox&path=single`);
+  const { page } = learner;
+  const create = async (name: string, saved: string) => {
+    await page.getByRole('heading', { name: 'Sandbox' }).waitFor();
+    await learner.enters(`kubectl create configmap ${name}`);
+    await learner.sees(`configmap/${name} created`);
+    await expect.poll(() => new URL(page.url()).hash, { timeout: 60_000 }).toBe(`#saved=${saved}`);
+    await expect
+      .poll(async () => JSON.stringify(await inStorage(learner, `get('/browser/sandbox/${saved}.k8sd')`)))
+      .toContain(`configmap ${name}`);
+  };
+  await create('first', 'single');
+  const first = page.url();
+  await page.goto(first.replace(/#.*/, '?other#view=sandbox&path=single'));
+  await create('second', 'single-2');
+  await page.goto(first);
+  expect(await learner.sees('This is your cluster, as you left it')).not.toContain('paused');
+  await learner.enters('undo');
+  await learner.sees('Undone: kubectl create configmap first');
+  await learner.enters('menu');
+  await learner.sees(/Open: single-2\s+\w{3} \d+, \d{4}/);
+});
+
+inBrowser('a moment that the browser cannot store is downloaded, and is not called saved', VARIATION, async () => {
+  const learner = await visit(`${await serveWeb()}#view=sandbox&path=single`);
+  const { page } = learner;
+  await page.getByRole('heading', { name: 'Sandbox' }).waitFor();
+  for (const worker of page.workers())
+    await worker.evaluate(
+      "IDBObjectStore.prototype.put = () => { throw new DOMException('', 'QuotaExceededError'); }; 0",
+    );
+  await learner.enters('kubectl create configmap mine');
+  await learner.sees('This browser cannot store your work');
+  await page.getByRole('button', { name: 'Close' }).click();
+  await learner.enters('menu');
+  await page.getByRole('button', { name: 'Save this moment' }).click();
+  const download = page.waitForEvent('download');
+  await page.getByLabel('Name').press('Enter');
+  expect(readFileSync(await (await download).path(), 'utf8')).toContain('configmap mine');
+  expect(await learner.sees('could not store the moment')).not.toContain('Saved in');
 });

@@ -14,7 +14,7 @@ import { ownWords } from '../own-words.ts';
 import type { SessionMemory } from '../session-memory.ts';
 import { describeFolderNotice, FolderReader } from './folder-reader.ts';
 import { nameList } from './name-list.ts';
-import { HOME, injectCopy, isFolderCopy, isListed } from './real-files.ts';
+import { addToList, HOME, injectCopy, isFolderCopy, isListed } from './real-files.ts';
 
 /** Each name is compared with the whole catalogue. */
 const MAX_IMAGES = 500;
@@ -82,6 +82,8 @@ export class FolderCopy {
     const laptop = world.kernel.state.hosts.get('laptop');
     const path = copyPathOf(HOME + name, 'mine', content, (each) => laptop?.files.get(each)?.content);
     injectCopy(this.#gateway, { type: 'write-file', host: 'laptop', path, content });
+    // The user has written it, so it may be shared.
+    for (const list of ['copied', 'read'] as const) addToList(this.#gateway, list, [path.slice(HOME.length)]);
     this.#sentences.push(
       ownWords(this.#memory.language()).editKept(cleanText(name), cleanText(path.slice(HOME.length))),
     );

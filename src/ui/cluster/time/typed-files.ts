@@ -5,7 +5,7 @@
 import { isUndoable, KEPT_BY_UNDO } from '../../../lessons/run/rewinds.ts';
 import { copyPathOf, fileNameOf } from '../../../platform/path.ts';
 import { isLaptopsOwn } from '../../../platform/shared-folder.ts';
-import { copiedFilesIn, HOME } from '../../../shell/laptop/home/real-files.ts';
+import { copiedFilesIn, HOME, usesPrivateFile } from '../../../shell/laptop/home/real-files.ts';
 import type { Input, KernelState, LoggedInput, World } from '../../../sim/cluster/world.ts';
 import type { KeptText } from './history-view.ts';
 
@@ -34,7 +34,7 @@ function isSetting(path: string): boolean {
 }
 
 /** @returns the files that these inputs have written, as they are in this state */
-export function typedFilesIn(inputs: readonly LoggedInput[], { hosts }: KernelState): TypedFile[] {
+function typedFilesIn(inputs: readonly LoggedInput[], { hosts }: KernelState): TypedFile[] {
   const given = new Set(copiedFilesIn(inputs));
   const written = new Map<string, Pick<TypedFile, 'host' | 'isNew' | 'path'>>();
   for (const { command, input } of inputs.filter(
@@ -64,8 +64,12 @@ export function typedFilesIn(inputs: readonly LoggedInput[], { hosts }: KernelSt
   });
 }
 
-/** Call it after the world was rewound. */
-export function bringBack(world: World, files: readonly TypedFile[]): KeptText[] {
+/** Call it after the world was rewound. @param before  its state with the undone inputs */
+export function bringBackTexts(world: World, undone: readonly LoggedInput[], before: KernelState): KeptText[] {
+  const files = typedFilesIn(undone, before);
+  // A text may quote a private file, so the record that one was used comes back with it.
+  for (const { command, input } of files.length > 0 ? undone : [])
+    if (usesPrivateFile(input)) world.inject(input, command);
   const textAt = (host: string, path: string) => world.kernel.state.hosts.get(host)?.files.get(path)?.content;
   const inject = (input: Input) => world.inject(input, { host: LAPTOP, line: KEPT_BY_UNDO, at: world.now });
   return files.flatMap(({ content, host, isGiven, isNew, mode, path }) => {

@@ -26,7 +26,7 @@ import { Mirror } from '../../cluster/time/mirror.ts';
 import { PauseHolders } from '../../cluster/time/pause-holders.ts';
 import { Recorder } from '../../cluster/time/recorder.ts';
 import { Traffic } from '../../cluster/time/traffic.ts';
-import { bringBack, typedFilesIn } from '../../cluster/time/typed-files.ts';
+import { bringBackTexts } from '../../cluster/time/typed-files.ts';
 import type { TutorShell } from '../../cluster/tutor-shell.ts';
 import { type PictureControl, stillUsable } from '../../pictures/controls/control.ts';
 import { DrawingMemo } from '../../pictures/drawing-memo.ts';
@@ -315,9 +315,9 @@ export class WorldProvider implements ClusterProvider {
     const { isPaused } = this.clock();
     // The next command brings the files of `--files` back.
     const copied = new Set(copiedFilesIn(this.world.inputsSince(command.inputs)));
-    const typed = keepsTexts ? typedFilesIn(this.world.inputsSince(command.inputs), state) : [];
+    const undone = keepsTexts ? this.world.inputsSince(command.inputs) : [];
     this.#rewindTo(command.atUs, command.inputs);
-    const kept = bringBack(this.world, typed);
+    const kept = bringBackTexts(this.world, undone, state);
     if (clock === 'asBefore') this.setPaused(isPaused);
     const changes = compareStates(state, this.world.kernel.state).filter(({ subject }) => !copied.has(subject));
     return { line: command.line, changes, kept };
