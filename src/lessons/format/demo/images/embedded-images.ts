@@ -2,8 +2,8 @@
 import { blocksIn, isInBlock } from '../code-blocks.ts';
 import { CODE_SPAN } from '../markdown-lines.ts';
 
-/** Behind `](`, the label of a definition, or `src=`. A greedy pattern would overflow the stack on many megabytes. */
-const EMBEDDED = /(?<=(?:\]\(|\]: ?|\bsrc=["'])<?)data:image\/[\w+.-]+;base64,[\w+/=]+?(?![\w+/=])/;
+/** The start of one, behind `](`, the label of a definition, or `src=`. A pattern for its data would overflow the stack on many megabytes. */
+const EMBEDDED = /(?<=(?:\]\(|\]: ?|\bsrc=["'])<?)data:image\/[\w+.-]+;base64,(?=[\w+/=])/;
 const CODE_OR_EMBEDDED = new RegExp(`${CODE_SPAN.source}|${EMBEDDED.source}`, 'g');
 /** Enough of a line to tell whether it is a fence. */
 const START_LENGTH = 200;
@@ -13,12 +13,18 @@ export function withoutEmbeddedImages(file: readonly string[], isScript: boolean
   const embedded = new Map<string, string>();
   if (isScript || !file.some((line) => line.includes('data:image/'))) return { lines: file, embedded };
   const blocks = blocksIn(file.map((line) => line.slice(0, START_LENGTH)));
-  const shortened = (data: string) => {
-    if (data.startsWith('`')) return data;
-    const address = `data:${embedded.size}`;
-    embedded.set(address, data);
-    return address;
+  const shortened = (line: string) => {
+    let [result, end] = ['', 0];
+    for (const { 0: start, index } of line.matchAll(CODE_OR_EMBEDDED)) {
+      if (start.startsWith('`')) continue;
+      const address = `data:${embedded.size}`;
+      result += line.slice(end, index) + address;
+      const length = line.slice(index + start.length).search(/[^\w+/=]|$/);
+      end = index + start.length + length;
+      embedded.set(address, line.slice(index, end));
+    }
+    return result + line.slice(end);
   };
-  const lines = file.map((line, at) => (isInBlock(blocks, at) ? line : line.replace(CODE_OR_EMBEDDED, shortened)));
+  const lines = file.map((line, at) => (isInBlock(blocks, at) ? line : shortened(line)));
   return { lines, embedded };
 }
