@@ -86,7 +86,9 @@ The editor starts in a temporary folder, with a copy of the file. The cluster an
 | --- | --- |
 | \`:w\` | into the simulated file, within a second |
 | \`:w b.yaml\` | into the shell's simulated directory. If a different \`b.yaml\` is there, yours becomes \`b.yaml.mine-1\`. Links, binary files and files over 1 MiB stay in the temporary folder, and the tutor says so |
-| \`:w ~/b.yaml\`, \`:w /tmp/b.yaml\` | onto your real disk |
+| \`:w ~/b.yaml\`, \`:w /tmp/b.yaml\` | onto your real disk; a new file appears in your home when the editor ends |
+
+The editor and its shell reach no cluster, so \`:!kubectl apply -f %\` fails and says so. Save, leave the editor, and run the command in the tutor. The editor gets [a home like that of \`--run\`](USAGE.md#the-programs-home), with your settings but without your kubeconfigs. An editor that was already running, such as a window of VS Code, keeps its own access.
 
 Of the simulated machine's \`~/.vimrc\`, vi gets only these \`set\` options, by their long or short names. The shell names everything else once. nvi and BusyBox's vi know fewer of them. Your real vimrc applies first, and modelines are off.
 
@@ -149,7 +151,9 @@ El editor arranca en una carpeta temporal, con una copia del archivo. El clúste
 | --- | --- |
 | \`:w\` | al archivo simulado, en menos de un segundo |
 | \`:w b.yaml\` | al directorio simulado de la shell. Si allí hay un \`b.yaml\` distinto, el tuyo pasa a ser \`b.yaml.mine-1\`. Los enlaces, los binarios y los archivos de más de 1 MiB se quedan en la carpeta temporal, y el tutor lo dice |
-| \`:w ~/b.yaml\`, \`:w /tmp/b.yaml\` | a tu disco real |
+| \`:w ~/b.yaml\`, \`:w /tmp/b.yaml\` | a tu disco real; un archivo nuevo aparece en tu carpeta personal cuando el editor termina |
+
+El editor y su shell no llegan a ningún clúster, así que \`:!kubectl apply -f %\` falla y lo dice. Guarda, sal del editor y ejecuta el comando en el tutor. El editor recibe [una carpeta personal como la de \`--run\`](USAGE.es.md#la-carpeta-personal-del-programa), con tu configuración pero sin tus kubeconfigs. Un editor que ya estaba abierto, como una ventana de VS Code, conserva su propio acceso.
 
 Del \`~/.vimrc\` de la máquina simulada, vi solo recibe estas opciones de \`set\`, con su nombre largo o corto. La shell nombra una vez todo lo demás. nvi y el vi de BusyBox conocen menos opciones. Tu vimrc real se aplica primero, y las modelines están desactivadas.
 
