@@ -314,7 +314,10 @@ export function createShell(outer: Gateway, options: ShellOptions = {}): Shell {
     const abort = () => controller.abort();
     let print = write;
     signal.addEventListener('abort', abort, { once: true });
-    const result = pod.terminal.run(text, (output) => writeClean(plain(output), print), controller.signal);
+    // `handOver` must be set first, because a minute of the cluster's time can pass before the line first waits.
+    const result = Promise.resolve().then(() =>
+      pod.terminal.run(text, (output) => writeClean(plain(output), print), controller.signal),
+    );
     const handedOver = new Promise<undefined>((resolve) => {
       handOver = () => {
         if (!second) return false;

@@ -1,5 +1,5 @@
 /** What never ends in a demo goes on while the next lines are typed. */
-import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { typeLine } from '../../../../src/lessons/run/script/type-line.ts';
 import { boot, enter } from '../../../../src/lessons/start/prepare.ts';
 import type { World } from '../../../../src/sim/cluster/world.ts';
@@ -67,6 +67,14 @@ test('load from a pod goes on until its name is needed, and a loop takes its she
   expect(second.shown()).toEqual([{ command: LOOP, lines: expect.arrayContaining([expect.stringMatching('nginx')]) }]);
   expect(await type('exit', 'sleep 40', 'kubectl get pod load')).toContain('NotFound');
   expect(shell.place()).toMatchObject({ kind: 'machine', isNested: false });
+});
+
+test('a loop in a pod goes on, even if the computer is so fast that the loop never has to yield', async () => {
+  const { type } = openDemo();
+  await type('kubectl run -it --rm load --image=busybox --restart=Never -- sh');
+  const now = vi.spyOn(performance, 'now').mockReturnValue(0);
+  onTestFinished(() => now.mockRestore());
+  expect(await type(LOOP, 'kubectl get pod load')).toContain('Running');
 });
 
 test('a line that has ended by itself is shown with its exit status until the next one', async () => {
