@@ -63,8 +63,11 @@ export function loadImages({ file, images: written = [] }: DemoSource, files: Fi
 function load(address: string, read: PublicFileReader | undefined): Loaded {
   if (isRemote(address)) return 'remote';
   if (address.startsWith('data:')) {
-    const base64 = /^data:[^,]*;base64,([A-Za-z\d+/]+?={0,2})$/.exec(address)?.[1];
-    return base64 === undefined ? 'noImage' : { base64 };
+    // A pattern that repeats over the data would overflow the stack on many megabytes.
+    const start = address.indexOf(',') + 1;
+    const base64 = address.slice(start);
+    const isBase64 = address.endsWith(';base64,', start) && !/^=|[^A-Za-z\d+/=]|=[^=]|===/.test(base64);
+    return isBase64 && base64 !== '' ? { base64 } : 'noImage';
   }
   const plain = address.replace(/[?#].*/, '').replaceAll('\\', '/');
   const spellings = [...new Set([decodedPath(plain), plain])];
