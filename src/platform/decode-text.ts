@@ -1,5 +1,7 @@
 /** Turns the bytes of a user's file into text, whichever editor or shell has written it. Every such file is read through this module. */
 
+import { textOfUtf8 } from '../sim/lib/utf8.ts';
+
 /** The text without byte order marks, with `\n` at the end of its lines. */
 export function decodeText(bytes: Uint8Array): string {
   return normalizeText(decodeCharacters(bytes));
@@ -15,7 +17,7 @@ export function decodeCharacters(bytes: Uint8Array): string {
   const encoding = encodingOf(bytes);
   if (encoding.startsWith('UTF-32')) return decodeUtf32(bytes, encoding === 'UTF-32LE');
   if (encoding !== 'UTF-8') return new TextDecoder(encoding).decode(bytes);
-  return decodeUtf8(bytes) ?? decodeByLine(bytes);
+  return (textOfUtf8(bytes) ?? decodeByLine(bytes)).replace(/^\uFEFF/, '');
 }
 
 /** Without a byte order mark, the zero bytes of the first characters tell the encoding, as in section 5.2 of YAML 1.2. */
@@ -26,17 +28,6 @@ function encodingOf([a, b, c, d]: Uint8Array): string {
   return b === 0 || (a === 0xff && b === 0xfe) ? 'UTF-16LE' : 'UTF-8';
 }
 
-const strictUtf8 = new TextDecoder('utf-8', { fatal: true });
-
-function decodeUtf8(bytes: Uint8Array): string | undefined {
-  try {
-    return strictUtf8.decode(bytes);
-  } catch (error) {
-    if (error instanceof TypeError) return undefined;
-    throw error;
-  }
-}
-
 /** A line that is not UTF-8 is Windows-1252, which older Windows programs write for English and Spanish. */
 function decodeByLine(bytes: Uint8Array): string {
   const windows = new TextDecoder('windows-1252');
@@ -44,7 +35,7 @@ function decodeByLine(bytes: Uint8Array): string {
   for (let start = 0; start < bytes.length; ) {
     const line = bytes.subarray(start, bytes.indexOf(0x0a, start) + 1 || bytes.length);
     // Without `stream`, some versions of Node decode it as Latin-1, which has no quotation marks and dashes.
-    text += decodeUtf8(line) ?? windows.decode(line, { stream: true });
+    text += textOfUtf8(line) ?? windows.decode(line, { stream: true });
     start += line.length;
   }
   return text;

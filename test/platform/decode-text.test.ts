@@ -26,6 +26,20 @@ it.each([
   expect(decodeText(bytes)).toBe(text);
 });
 
+// Libraries that guess the encoding read these as Japanese, Chinese or Czech.
+it.each(['# año\n', 'name: niño\n', '# Él\n', 'n: Íñigo\n'])('the short file %j is read in each encoding', (short) => {
+  const marked = `\uFEFF${short}`;
+  const files = [
+    Buffer.from(short),
+    Buffer.from(short, 'latin1'),
+    utf16(marked),
+    utf16(marked).swap16(),
+    utf32(marked),
+    utf32(marked).swap32(),
+  ];
+  expect(files.map(decodeText)).toEqual(files.map(() => short));
+});
+
 it('an empty file is empty text, and a carriage return inside a line stays', () => {
   expect(decodeText(new Uint8Array())).toBe('');
   expect(decodeText(Buffer.from('a\rb\n'))).toBe('a\rb\n');

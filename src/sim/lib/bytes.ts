@@ -3,6 +3,8 @@
  * valid text never contains. So any bytes survive the round trip, even when strings are joined or cut. Python calls this surrogateescape.
  */
 
+import { textOfUtf16 } from './utf8.ts';
+
 const ESCAPE = 0xdc00;
 const PIECE = 8_192;
 const BEYOND_ASCII = /[^\0-\x7f]/;
@@ -172,21 +174,5 @@ export function isBinary(text: string): boolean {
 
 /** Decodes the text as its byte order mark says, and drops the mark. @source golang.org/x/text/encoding/unicode BOMOverride */
 export function withoutByteOrderMark(text: string): string {
-  if (!isUtf16(text)) return text.replace(/^\uFEFF/, '');
-  const bytes = bytesOf(text);
-  const view = new DataView(bytes.buffer);
-  let decoded = '';
-  for (let offset = 2; offset + 2 <= bytes.length; offset += 2)
-    decoded += String.fromCharCode(view.getUint16(offset, bytes[0] === 0xff));
-  return decoded;
-}
-
-/** The reverse of `withoutByteOrderMark`: gives a text the mark and the encoding of the original. */
-export function encodedLike(original: string, text: string): string {
-  if (!isUtf16(original)) return original.startsWith('\uFEFF') ? `\uFEFF${text}` : text;
-  const marked = `\uFEFF${text}`;
-  const view = new DataView(new ArrayBuffer(2 * marked.length));
-  for (let index = 0; index < marked.length; index++)
-    view.setUint16(2 * index, marked.charCodeAt(index), original.startsWith('\udcff'));
-  return textOf(new Uint8Array(view.buffer));
+  return isUtf16(text) ? textOfUtf16(bytesOf(text)) : text.replace(/^\uFEFF/, '');
 }

@@ -1,5 +1,5 @@
 /** The FNV-1a hash, as Go's hash/fnv computes it. */
-import { utf8Bytes } from './base64.ts';
+import { utf8Bytes } from './utf8.ts';
 
 export const FNV32_BASIS = 2_166_136_261;
 const PRIME = 16_777_619;

@@ -2,7 +2,7 @@
  * Error messages of Go's JSON parser for malformed JSON.
  * @source encoding/json/scanner.go
  */
-import { utf8Bytes } from './base64.ts';
+import { utf8Bytes } from './utf8.ts';
 
 export interface JsonSyntaxError {
   readonly message: string;

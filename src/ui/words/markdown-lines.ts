@@ -1,5 +1,6 @@
 /** Renders Markdown as lines of text, for the terminal and for screen readers. */
 
+import { decodeXML } from 'entities/decode';
 import type { Token, Tokens } from 'marked';
 import { blockTokensOf } from '../../lessons/format/schema/markdown-tokens.ts';
 import { entriesOfCode } from '../../lessons/texts/commands-in.ts';
@@ -156,7 +157,7 @@ function spansOf(tokens: readonly Token[] | undefined, style?: MarkdownStyle): S
       case 'em':
         return spansOf(token.tokens, 'italic');
       case 'codespan':
-        return [{ text: decoded(token.text), style: 'code' }];
+        return [{ text: cleaned(token.text), style: 'code' }];
       case 'link':
         if (token.raw === token.text) return spansOf(token.tokens, style);
         return [...spansOf(token.tokens, style), { text: ` (${decoded(token.href)})`, style: 'dim' }];
@@ -173,15 +174,13 @@ function spansOf(tokens: readonly Token[] | undefined, style?: MarkdownStyle): S
   });
 }
 
-/** The parser has turned references such as `&#27;` into characters, so the text is cleaned after it. */
+/** Decodes references such as `&lt;`. One such as `&#27;` gives a control character, so the text is cleaned afterwards. */
 export function decoded(text: string): string {
-  return plainText(text)
-    .replaceAll('\t', ' ')
-    .replaceAll('&lt;', '<')
-    .replaceAll('&gt;', '>')
-    .replaceAll('&quot;', '"')
-    .replaceAll('&#39;', "'")
-    .replaceAll('&amp;', '&');
+  return cleaned(decodeXML(text));
+}
+
+function cleaned(text: string): string {
+  return plainText(text).replaceAll('\t', ' ');
 }
 
 /** Wraps styled text between words; words longer than a line are split. */

@@ -3,7 +3,7 @@
 import type { SaveEdited, Vimrc } from '../../../platform/edit.ts';
 import { copyPathOf } from '../../../platform/path.ts';
 import { HOSTNAME_FILE, hostnameOf } from '../../../sim/kernel/hosts.ts';
-import { encodedLike, withoutByteOrderMark } from '../../../sim/lib/bytes.ts';
+import { isUtf16, textOf, withoutByteOrderMark } from '../../../sim/lib/bytes.ts';
 import { ignoredNotices, type Support } from '../../../sim/lib/flags/support.ts';
 import { parentOf, resolvePath } from '../../../sim/lib/paths.ts';
 import { type CommandIo, fail, notSimulated, type ShellCommand } from '../command.ts';
@@ -158,3 +158,10 @@ export const machineCommands: readonly ShellCommand[] = [
   ...['clear', 'reset'].map(clear),
   ...['vi', 'vim', 'nano', 'edit', 'editor'].map(editor),
 ];
+
+/** The reverse of `withoutByteOrderMark`: gives a text the mark and the encoding of the original. */
+function encodedLike(original: string, text: string): string {
+  if (!isUtf16(original)) return original.startsWith('\uFEFF') ? `\uFEFF${text}` : text;
+  const bytes = Buffer.from(`\uFEFF${text}`, 'utf16le');
+  return textOf(original.startsWith('\udcff') ? bytes : bytes.swap16());
+}

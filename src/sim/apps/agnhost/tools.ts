@@ -2,9 +2,10 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { apiRequest, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { klogLine } from '../../k8s/client/klog.ts';
-import { bytesToBase64Url, utf8Bytes } from '../../lib/base64.ts';
+import { bytesToBase64Url } from '../../lib/base64.ts';
 import { type FlagTable, flagInt, flagMs, flagText } from '../../lib/flags/flag-table.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
+import { utf8Bytes } from '../../lib/utf8.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../../linux/containerd/containerd-state.ts';
 import { cobraFlags, splitArguments } from '../shared/cobra.ts';
 import { containerFiles } from '../shared/container-files.ts';

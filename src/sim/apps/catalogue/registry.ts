@@ -2,7 +2,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { formatImageReference, type ImageReference, parseImageReference } from '../../k8s/api/pods/image-reference.ts';
 import type { OwnImages } from '../../k8s/api/protocols/own-image.ts';
-import { utf8Bytes } from '../../lib/base64.ts';
+import { utf8Bytes } from '../../lib/utf8.ts';
 import { passwdRow } from '../../linux/container/image-user.ts';
 import type {
   ImageFile,

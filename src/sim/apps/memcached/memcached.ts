@@ -1,8 +1,9 @@
 /** memcached, with its text protocol for `nc`, `telnet` and programs. */
-import { textOfUtf8, utf8Bytes } from '../../lib/base64.ts';
+
 import { flagErrorText, scanFlags } from '../../lib/flags/scan.ts';
 import { isRawText } from '../../lib/network/raw-text.ts';
 import { SECOND } from '../../lib/units.ts';
+import { textOfUtf8, utf8Bytes } from '../../lib/utf8.ts';
 import { takeMemory } from '../../linux/container/container-process.ts';
 import { end, type IncomingRequest, print, type Server, type ServerRun } from '../shared/server.ts';
 import { MEGABYTE, type MemcachedStore, newStore, runCommands } from './commands.ts';

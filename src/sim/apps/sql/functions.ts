@@ -2,9 +2,9 @@
 
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { utf8Bytes } from '../../lib/base64.ts';
 import { pow } from '../../lib/engine/more-math.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
+import { utf8Bytes } from '../../lib/utf8.ts';
 import { readTimestamp } from '../../sh/tools/time/parse-date.ts';
 import { disconnect } from './clients.ts';
 import { calculate, rescale } from './decimal.ts';

@@ -1,5 +1,5 @@
 /** Formats results as text, in the style of each client. */
-import { utf8Bytes } from '../../lib/base64.ts';
+import { utf8Bytes } from '../../lib/utf8.ts';
 import type { ResultColumn, SqlResult } from './result.ts';
 
 type Rows = Extract<SqlResult, { k: 'rows' }>;

@@ -3,9 +3,10 @@
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { base64ToBytes, utf8Bytes } from '../base64.ts';
+import { base64ToBytes } from '../base64.ts';
 import { formatDate } from '../time/strftime.ts';
 import { civilTime } from '../time/time.ts';
+import { utf8Bytes } from '../utf8.ts';
 import {
   type Certificate,
   type DistinguishedName,

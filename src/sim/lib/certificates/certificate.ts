@@ -9,10 +9,11 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { canonicalIp } from '../address.ts';
-import { base64ToBytes, bytesToBase64Url, utf8Bytes } from '../base64.ts';
+import { base64ToBytes, bytesToBase64Url } from '../base64.ts';
 import { bytesOf, textOf } from '../bytes.ts';
 import { goQuote } from '../go-quote.ts';
 import { formatTime } from '../time/time.ts';
+import { utf8Bytes } from '../utf8.ts';
 import { hasTrailingData, type PemBlock, pemBlock, pemBlocks } from './pem.ts';
 import { keyInfoFor, keyInfoOf, privateKeyIdIn, privateKeyIn, publicKeyOf, realKeyId } from './real-keys.ts';
 import { seededKey } from './rsa.ts';

@@ -1,7 +1,7 @@
 /** Reads and writes ASN.1 DER, as far as certificates and keys use it. */
 import { concatBytes } from '@noble/hashes/utils.js';
-import { utf8Bytes } from '../base64.ts';
 import { formatTime, parseTime } from '../time/time.ts';
+import { utf8Bytes } from '../utf8.ts';
 
 export const TAG = {
   boolean: 0x01,

@@ -4,7 +4,7 @@
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
-import { utf8Bytes } from '../base64.ts';
+import { utf8Bytes } from '../utf8.ts';
 import { identifier, nothing, octets, sequence } from './der.ts';
 import type { RsaPrivateKey, RsaPublicKey } from './types.ts';
 

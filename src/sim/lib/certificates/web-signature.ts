@@ -4,7 +4,8 @@
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { concatBytes } from '@noble/hashes/utils.js';
-import { base64ToBytes, bytesToBase64Url, encodeBase64Url, utf8Bytes } from '../base64.ts';
+import { base64ToBytes, bytesToBase64Url, encodeBase64Url } from '../base64.ts';
+import { utf8Bytes } from '../utf8.ts';
 import { curveSignature, isCurveSignature } from './cryptography.lazy.ts';
 import { keyInfoFor } from './real-keys.ts';
 import { isRsaSignature, rsaSignature } from './rsa.ts';

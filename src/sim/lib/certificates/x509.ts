@@ -4,7 +4,8 @@
  */
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { canonicalIp } from '../address.ts';
-import { base64ToBytes, bytesToBase64, textOfUtf8 } from '../base64.ts';
+import { base64ToBytes, bytesToBase64 } from '../base64.ts';
+import { textOfUtf8 } from '../utf8.ts';
 import { type Hash, isSignature } from './cryptography.lazy.ts';
 import {
   bitsIn,

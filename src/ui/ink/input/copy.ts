@@ -1,6 +1,7 @@
 /** Copies the content in view to the clipboard. Nothing is ever copied automatically. */
 
-import { bytesToBase64, utf8Bytes } from '../../../sim/lib/base64.ts';
+import { bytesToBase64 } from '../../../sim/lib/base64.ts';
+import { utf8Bytes } from '../../../sim/lib/utf8.ts';
 import { textInSight } from '../../tutor/app/views/text-in-sight.ts';
 import type { AppChannel } from '../../tutor/app/views/view-model.ts';
 import { copyLimit } from '../../tutor/prompt/shell/shell-pane.ts';

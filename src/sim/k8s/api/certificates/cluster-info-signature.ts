@@ -2,7 +2,8 @@
 
 import { hmac } from '@noble/hashes/hmac.js';
 import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToBase64Url, utf8Bytes } from '../../../lib/base64.ts';
+import { bytesToBase64Url } from '../../../lib/base64.ts';
+import { utf8Bytes } from '../../../lib/utf8.ts';
 
 /** A JSON Web Signature with detached payload: the payload is the kubeconfig stored next to it. */
 export function detachedSignature(content: string, id: string, secret: string): string {

@@ -3,12 +3,13 @@
  * @source pkg/serviceaccount/claims.go, pkg/serviceaccount/jwt.go
  */
 import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToBase64Url, decodeBase64, utf8Bytes } from '../../../lib/base64.ts';
+import { bytesToBase64Url, decodeBase64 } from '../../../lib/base64.ts';
 import { publicNumbersOf } from '../../../lib/certificates/certificate.ts';
 import { keyInfoOf } from '../../../lib/certificates/real-keys.ts';
 import type { PrivateKey } from '../../../lib/certificates/types.ts';
 import { isWebSignature, signedJson, type WebKey, webKeyOf } from '../../../lib/certificates/web-signature.ts';
 import { at, has, integer, text, texts } from '../../../lib/fields.ts';
+import { utf8Bytes } from '../../../lib/utf8.ts';
 
 export interface TokenReference {
   readonly name: string;

@@ -1,5 +1,5 @@
 /** Errors for objects whose apiVersion or kind is not the expected one. */
-import { utf8Bytes } from '../../../lib/base64.ts';
+import { utf8Bytes } from '../../../lib/utf8.ts';
 import { invalid } from '../field-error.ts';
 import type { Kind } from '../kind.ts';
 import { kindOf } from '../kinds.ts';

@@ -5,9 +5,9 @@
  */
 
 import { sha256 } from '@noble/hashes/sha2.js';
-import { utf8Bytes } from '../../../lib/base64.ts';
 import { formatMicroTime } from '../../../lib/time/time.ts';
 import { MILLISECOND, SECOND } from '../../../lib/units.ts';
+import { utf8Bytes } from '../../../lib/utf8.ts';
 import { deepEqual } from '../../api/equal.ts';
 import { uuidOf } from '../../api/hash.ts';
 import type { LeaseGrantResponse, LeaseKeepAliveResponse, TxnResponse } from '../../api/protocols/etcd.ts';

@@ -2,11 +2,12 @@
 
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import { bytesToBase64, encodeBase64, textOfUtf8 } from '../../../lib/base64.ts';
+import { bytesToBase64, encodeBase64 } from '../../../lib/base64.ts';
 import { bytesOf } from '../../../lib/bytes.ts';
 import { compareText, nameOf } from '../../../lib/fields.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
 import { baseName } from '../../../lib/paths.ts';
+import { textOfUtf8 } from '../../../lib/utf8.ts';
 import { goJson } from '../../api/field-error.ts';
 import { isConfigMapKey } from '../../api/names.ts';
 import { keyPairProblem } from '../../api/validation/warnings.ts';

@@ -1,7 +1,8 @@
 /** `kubectl describe` of ConfigMaps, Secrets, Namespaces, quotas, limits, ServiceAccounts, priority classes and disruption budgets. */
-import { base64ToBytes, textOfUtf8 } from '../../../lib/base64.ts';
+import { base64ToBytes } from '../../../lib/base64.ts';
 import { compareText, has, integer, nameOf, objects, record, sortedEntries, text, texts } from '../../../lib/fields.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
+import { textOfUtf8 } from '../../../lib/utf8.ts';
 import { formatLabels } from '../output/table.ts';
 import type { Task } from '../task.ts';
 import { type DescribeTarget, heading } from './source.ts';

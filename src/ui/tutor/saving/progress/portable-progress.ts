@@ -1,7 +1,8 @@
 /** Progress as one line of text, to take it to another machine: `k8sd-progress-1.`, then the JSON, compressed with zlib, in base64url. */
 
 import { deflateBest, inflateUpTo } from '../../../../platform/deflate.ts';
-import { base64ToBytes, bytesToBase64Url, textOfUtf8 } from '../../../../sim/lib/base64.ts';
+import { base64ToBytes, bytesToBase64Url } from '../../../../sim/lib/base64.ts';
+import { textOfUtf8 } from '../../../../sim/lib/utf8.ts';
 import { type Progress, parseProgress, progressToJson, progressVersion } from './progress-file.ts';
 
 const prefix = 'k8sd-progress-';

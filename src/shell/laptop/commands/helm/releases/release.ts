@@ -4,9 +4,10 @@
  */
 
 import { gunzip, gzip } from '../../../../../sim/lib/archive/gzip.ts';
-import { base64ToBytes, bytesToBase64, decodeBase64, encodeBase64, textOfUtf8 } from '../../../../../sim/lib/base64.ts';
+import { base64ToBytes, bytesToBase64, decodeBase64, encodeBase64 } from '../../../../../sim/lib/base64.ts';
 import { textOf } from '../../../../../sim/lib/bytes.ts';
 import { isRecord, type JsonObject } from '../../../../../sim/lib/is-record.ts';
+import { textOfUtf8 } from '../../../../../sim/lib/utf8.ts';
 import type { Chart, ChartFile } from '../chart.ts';
 import type { Values } from '../merge-maps.ts';
 import { plainData } from '../templates/format-functions.ts';

@@ -2,9 +2,10 @@
  * `"%s has %d".format([name, count])`
  * @source github.com/google/cel-go/ext/formatting.go
  */
-import { textOfUtf8, utf8Bytes } from '../../../../lib/base64.ts';
+
 import { goFloat } from '../../../../lib/go-float.ts';
 import { goQuote } from '../../../../lib/go-quote.ts';
+import { textOfUtf8, utf8Bytes } from '../../../../lib/utf8.ts';
 import { runtimeName } from '../cel-types.ts';
 import { entriesOf, fail, isMap, typeNameOf, unwrapped } from '../cel-values.ts';
 import { durationText, timestampText } from './times.ts';

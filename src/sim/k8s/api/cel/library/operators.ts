@@ -3,8 +3,8 @@
  * @source github.com/google/cel-go/common/stdlib/standard.go
  */
 
-import { textOfUtf8, utf8Bytes } from '../../../../lib/base64.ts';
 import { goFloat } from '../../../../lib/go-float.ts';
+import { textOfUtf8, utf8Bytes } from '../../../../lib/utf8.ts';
 import { type CelMap, compare, entriesOf, equal, fail, includes, typeNameOf, valueIn } from '../cel-values.ts';
 import { type Overload, overload } from './overload.ts';
 
