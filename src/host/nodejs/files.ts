@@ -5,11 +5,12 @@ import { join, resolve } from 'node:path';
 import type { FileInfo, Files } from '../../platform/files.ts';
 import { attempt } from './attempt.ts';
 import { openPublicFiles } from './folder/public-files.ts';
+import { whileLocked } from './hold-file.ts';
 import { lessonSourcesAbove } from './lesson-sources.ts';
 import { programFolder } from './program-folder.ts';
 import { readText } from './read-text.ts';
 import { remove } from './remove.ts';
-import { saveFile, whileLocked } from './save-file.ts';
+import { saveFile } from './save-file.ts';
 
 /** The first frame and the default cluster do not need this code. */
 const snapshots = () => import('./snapshots/snapshots.ts');

@@ -5,12 +5,12 @@
 
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { attempt } from './attempt.ts';
 import { isRunning } from './is-running.ts';
-import { realTarget } from './save-file.ts';
+import { makeFolder, realTarget, sleep } from './save-file.ts';
 
 const RETRY_MS = 100;
+const SAVE_LIMIT_MS = 5_000;
 
 export interface Patience {
   /** For one other process. Each that follows it gets the same time. */
@@ -22,24 +22,50 @@ export interface Patience {
 /** @returns the function that lets the file go, or the id of the process that has kept it for too long */
 export async function holdFile(path: string, { limitMs, onWait }: Patience): Promise<(() => void) | number> {
   const file = attempt(() => realTarget(path)) ?? path;
-  const lock = `${file}.${process.pid}-${startOf(process.pid) ?? 0}.lock`;
-  const release = () => void attempt(() => rmSync(lock, { force: true }));
   const startMs = performance.now();
   let seen: { readonly holder: number; readonly sinceMs: number } | undefined;
   for (;;) {
-    if (holderOf(file) === undefined) {
-      // Where no lock can be created, saving fails too and says why.
-      attempt(() => writeFileSync(lock, '', { flag: 'wx', mode: 0o600 }));
-      if (holderOf(file) === undefined) return release;
-      release();
-    }
+    const release = tryToHold(file);
+    if (release) return release;
     const [holder, nowMs] = [holderOf(file), performance.now()];
     if (holder !== seen?.holder) seen = holder === undefined ? undefined : { holder, sinceMs: nowMs };
     if (seen && nowMs - seen.sinceMs >= limitMs) return seen.holder;
     onWait(nowMs - startMs);
     // Two that have seen each other must not try again at the same moment.
-    await sleep(Math.random() * RETRY_MS);
+    await new Promise((resolve) => setTimeout(resolve, Math.random() * RETRY_MS));
   }
+}
+
+/**
+ * Holds the file during a save, which is synchronous, as when two tutors save at the moment that their window closes.
+ * A process that keeps the file for seconds is not saving, so the action then runs anyway and the tutor does not freeze.
+ */
+export function whileLocked<Result>(path: string, action: () => Result): Result {
+  attempt(() => makeFolder(dirname(path), 0o700));
+  const file = attempt(() => realTarget(path)) ?? path;
+  const endMs = performance.now() + SAVE_LIMIT_MS;
+  let release = tryToHold(file);
+  while (!release && performance.now() < endMs) {
+    sleep(Math.random() * RETRY_MS);
+    release = tryToHold(file);
+  }
+  try {
+    return action();
+  } finally {
+    release?.();
+  }
+}
+
+/** @returns the function that lets the file go; undefined if another process has a lock */
+function tryToHold(file: string): (() => void) | undefined {
+  if (holderOf(file) !== undefined) return undefined;
+  const lock = `${file}.${process.pid}-${startOf(process.pid) ?? 0}.lock`;
+  const release = () => void attempt(() => rmSync(lock, { force: true }));
+  // Where no lock can be created, saving fails too and says why.
+  attempt(() => writeFileSync(lock, '', { flag: 'wx', mode: 0o600 }));
+  if (holderOf(file) === undefined) return release;
+  release();
+  return undefined;
 }
 
 /** Also removes the locks of processes that have ended. */

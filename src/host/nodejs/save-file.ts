@@ -15,7 +15,6 @@ import {
   readlinkSync,
   realpathSync,
   renameSync,
-  rmdirSync,
   rmSync,
   type Stats,
   statSync,
@@ -24,7 +23,6 @@ import {
 import { basename, dirname, join, resolve } from 'node:path';
 import { type SaveProblem, saveProblem } from '../../platform/save-problem.ts';
 import { bytesOf } from '../../sim/lib/bytes.ts';
-import { attempt } from './attempt.ts';
 import { isRunning } from './is-running.ts';
 
 export interface SaveOptions {
@@ -111,32 +109,8 @@ export function renameWhenFree(rename: () => void, system = process.platform): v
   rename();
 }
 
-/**
- * Runs the action while the folder `PATH.lock` exists, which only one process can create. Two tutors save at the same moment when their window closes.
- * A lock that stays for all the retries was left by a killed process, and is taken over.
- */
-export function whileLocked<Result>(path: string, action: () => Result): Result {
-  const lock = `${path}.lock`;
-  for (const delayMs of [...RETRY_AFTER_MS, ...RETRY_AFTER_MS]) {
-    try {
-      makeFolder(dirname(path), 0o700);
-      mkdirSync(lock);
-      break;
-    } catch (error) {
-      // After any other error, saving fails too and says why.
-      if (!(error instanceof Error && 'code' in error && error.code === 'EEXIST')) break;
-      sleep(delayMs);
-    }
-  }
-  try {
-    return action();
-  } finally {
-    attempt(() => rmdirSync(lock));
-  }
-}
-
 /** Blocks the thread, because saving is synchronous. */
-function sleep(ms: number): void {
+export function sleep(ms: number): void {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
 }
 
@@ -176,7 +150,7 @@ function linkedPath(path: string): string {
 }
 
 /** Replaces Node's recursive mkdir, which hangs if the system reports "no such file" when creating a folder, as in /proc. */
-function makeFolder(path: string, mode: number): void {
+export function makeFolder(path: string, mode: number): void {
   if (existsSync(path)) return;
   makeFolder(dirname(path), mode);
   mkdirSync(path, { mode });

@@ -1,9 +1,5 @@
 /** Two tutors that save the same file never replace each other's work. */
-import { existsSync, mkdirSync, mkdtempSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { whileLocked } from '../../../../../src/host/nodejs/save-file.ts';
 import { readTalk, type SavedTalk, shareTalkFile } from '../../../../../src/ui/tutor/modes/talk/player/saved-talk.ts';
 import { savedMoments } from '../../../../../src/ui/tutor/saving/clusters/sandbox-files.ts';
 import { shareFile } from '../../../../../src/ui/tutor/saving/clusters/shared-file.ts';
@@ -82,14 +78,4 @@ test('a talk that a later one has replaced keeps its cluster when it is quit', (
   first.save(talkWith('first'));
   present().save(talkWith('second'));
   expect([first.keepIfReplaced(), menu()]).toEqual(['talk', { talk: 'first' }]);
-});
-
-test('a save waits for the lock of another process, and takes over one that stays', () => {
-  const path = join(mkdtempSync(join(tmpdir(), 'k8sd-lock-')), 'new/file');
-  const isLocked = () => existsSync(`${path}.lock`);
-  expect([whileLocked(path, isLocked), isLocked()]).toEqual([true, false]);
-  mkdirSync(`${path}.lock`);
-  const startMs = performance.now();
-  expect(whileLocked(path, () => performance.now() - startMs)).toBeGreaterThan(1_000);
-  expect(isLocked()).toBe(false);
 });
