@@ -42,7 +42,6 @@ function produce(copy: string): string {
   step('Packing the tarball', 'npm', 'pack', '-s', '--ignore-scripts', '--dry-run=false', '--pack-destination', OUTPUT);
   const [tarball] = readdirSync(join(copy, OUTPUT));
   step('Writing the fixtures', node, 'test/released/fixtures/write.ts');
-  step('Recording the everyday commands', node, 'test/released/everyday/record.ts');
   const link = site === undefined ? [] : ['--link', site];
   step('Writing the site', node, 'bin/k8s-descompuesto.cjs', 'web', '--out', `${OUTPUT}/site`, ...link);
   announce('Cleaning up');

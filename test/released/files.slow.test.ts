@@ -1,21 +1,40 @@
-/**
- * Later versions must read the files in `files/`, which the first release (commit dc3c59b) wrote. Its cluster file, lessons and manifests are
- * tested by `commands.ts`.
- */
+/** The files that users had with the first release (commit dc3c59b), and in `files/second` with the second (91dc6d9f). */
 
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { nodeFiles } from '../../src/host/nodejs/files.ts';
+import { parseClusterSpec } from '../../src/sim/cluster/world.ts';
 import { rehearsalOf } from '../../src/ui/tutor/modes/talk/notes/board.ts';
 import { openTerminal } from '../e2e/terminal.ts';
 import { bin } from '../support/built-program.ts';
-import { removeTemporaryFolder, run } from './run-line.ts';
+import { removeTemporaryFolder, run } from '../support/run-line.ts';
 
 const files = join(import.meta.dirname, 'files');
 const { version: _, ...learnt } = JSON.parse(readFileSync(join(files, 'progress.json'), 'utf8'));
 afterAll(removeTemporaryFolder);
+
+// The lessons and the cluster files use every field that their release had.
+test.concurrent.each([
+  'k8s-descompuesto verify every-field --lessons lessons --seeds 1',
+  'k8s-descompuesto verify every-fault --lessons lessons --seeds 1',
+  'k8s-descompuesto verify new-fields --lessons second/pack --seeds 2..2 --jobs 1',
+  "k8s-descompuesto shell --cluster cluster.yaml -c 'kubectl get nodes -o name' | grep node/",
+  'cd second; k8s-descompuesto shell --cluster cluster.yaml cluster.sh | diff cluster.expected - >&2',
+  "k8s-descompuesto shell --cluster second/dual-stack.yaml -c 'kubectl get node node-1 -o yaml' | grep fd00:10:244",
+])('%s succeeds', async (line) => {
+  expect(await run(line)).toMatchObject({ status: 0 });
+});
+
+test('the names of clusters and add-ons in cluster files are read', () => {
+  const addons = readFileSync(join(files, 'second/addons.yaml'), 'utf8');
+  const enabled = Object.fromEntries([...addons.matchAll(/(\w+): true/g)].map(([, name]) => [name, true]));
+  expect(parseClusterSpec(addons)).toMatchObject({ spec: { network: 'none', addons: enabled } });
+  expect(parseClusterSpec('machines: bare')).toMatchObject({ spec: { machines: 'bare' } });
+  for (const name of ['single', 'small', 'ha', 'big', 'lab', 'bare', 'cloud', 'pair'])
+    expect(parseClusterSpec(name), name).toMatchObject({ ok: true });
+});
 
 test('saved progress is read, and can be moved to another machine', async () => {
   const { out, errors } = await run(`

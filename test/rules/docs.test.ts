@@ -51,9 +51,9 @@ it('the docs and the READMEs mention only files that exist', () => {
 const anchors = new Map(pages.map((page) => [page, anchorsIn(read(page))]));
 const anchorsOf = (page: string) => anchors.get(page) ?? anchorsIn(read(page));
 
-it('finds the anchors of headings and of <a id>, but none in an example', () => {
-  const page = '# ¿Qué es `k8sd`?\n<a id="old"></a>\n\n## A\n## A\nText <a id="inline"></a>\n```sh\n# comment\n```';
-  expect(anchorsIn(page)).toEqual(['qué-es-k8sd', 'old', 'a', 'a-1', 'inline']);
+it('finds the anchors of headings, but none in an example', () => {
+  const page = '# ¿Qué es `k8sd`?\n## A\n## A\nText\n```sh\n# comment\n```';
+  expect(anchorsIn(page)).toEqual(['qué-es-k8sd', 'a', 'a-1']);
 });
 
 it('every link leads to a file and a heading that exist', () => {
@@ -61,17 +61,6 @@ it('every link leads to a file and a heading that exist', () => {
     .flatMap((page) => relativeLinks(root, page))
     .filter(({ path, anchor }) => !existsSync(join(root, path)) || (anchor && !anchorsOf(path).includes(anchor)));
   expect(broken.map(({ page, path, anchor = '' }) => `${page}: ${path}#${anchor}`)).toEqual([]);
-});
-
-// To rename or remove a released heading, leave `<a id="its-anchor"></a>` at the place that now has the subject.
-it('links to the released pages and their headings still arrive', () => {
-  const lines = read('test/released/doc-anchors.txt').trim().split('\n');
-  const lost = lines.flatMap((line) => {
-    const [page = '', ...released] = line.split(' ');
-    if (!pages.includes(page)) return [page];
-    return released.filter((anchor) => !anchorsOf(page).includes(anchor)).map((anchor) => `${page}#${anchor}`);
-  });
-  expect(lost).toEqual([]);
 });
 
 it('the index or FIDELITY.md links to every page of the docs', () => {

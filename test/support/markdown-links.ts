@@ -20,12 +20,11 @@ export function relativeLinks(root: string, page: string): RelativeLink[] {
   return links;
 }
 
-/** The anchors that GitHub and npm give to the headings of a page, and those written as `<a id="…">`. */
+/** The anchors that GitHub and npm give to the headings of a page. */
 export function anchorsIn(markdown: string): string[] {
   const anchors: string[] = [];
   marked.walkTokens(marked.lexer(markdown), (token) => {
     if (token.type === 'heading') anchors.push(headingAnchor(token.text, anchors));
-    if (token.type === 'html') anchors.push(...(token.text.match(/(?<=<a id=")[^"]+/g) ?? []));
   });
   return anchors;
 }

@@ -12,7 +12,6 @@ import { didYouMean } from '../../sim/lib/schema/did-you-mean.ts';
 import { plainText } from '../../sim/lib/schema/plain-text.ts';
 import { decideLanguage } from '../../ui/words/decide-language.ts';
 import { openExamples } from '../nodejs/examples.ts';
-import { removeOldCache } from '../nodejs/old-cache.ts';
 import { createNodePlatform } from '../nodejs/platform.ts';
 import { type Command, type CommandContext, complain, exitStatus } from './command.ts';
 import { demoCluster, examplesFlag, hasOwnProgram } from './command-table/shared-flags.ts';
@@ -33,7 +32,6 @@ export async function run(words: readonly string[]): Promise<void> {
     stdout: { isTTY: process.stdout.isTTY === true, write: (text) => process.stdout.write(text) },
     stderr: { write: (text) => process.stderr.write(text) },
   };
-  removeOldCache(process.env);
   await makeLazyFilesUsable();
   describeWith(() => platform.files.asset('descriptions') ?? '');
   const command = commands.find(({ name }) => name === words[0]) ?? tutorCommand;

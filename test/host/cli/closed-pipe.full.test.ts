@@ -1,6 +1,6 @@
 /** The exit status of the built program when nobody reads its output, as after `| head -1`. */
 import { afterAll, describe, expect, test } from 'vitest';
-import { removeTemporaryFolder, run } from '../../released/run-line.ts';
+import { removeTemporaryFolder, run } from '../../support/run-line.ts';
 
 afterAll(removeTemporaryFolder);
 

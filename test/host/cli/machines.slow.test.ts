@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
 import { createActor, createMachine } from 'xstate';
-import { removeTemporaryFolder, run as runLine } from '../../released/run-line.ts';
+import { removeTemporaryFolder, run as runLine } from '../../support/run-line.ts';
 
 afterAll(removeTemporaryFolder);
 

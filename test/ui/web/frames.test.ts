@@ -75,14 +75,6 @@ test('a heading that a page of the docs repeats gets an anchor of its own each t
   expect(page).toMatchObject(['fixed', 'new', 'fixed-1', 'fixed-2'].map((id) => ({ attributes: { id } })));
 });
 
-test('an anchor that is written as HTML is a target in the docs, and text in a lesson', () => {
-  const markdown = '<a id="old"></a><a id="older"></a>\n\nText';
-  const page = richOf(markdown, { resolve: () => undefined });
-  expect(textOf(page)).toBe('Text');
-  expect(page[0]).toMatchObject({ children: ['old', 'older'].map((id) => ({ attributes: { id } })) });
-  expect(textOf(richOf(markdown))).toContain('<a id="old">');
-});
-
 test('a lesson cannot bring HTML, images or scripts', () => {
   const rich = richOf('a <none> &amp; ![b](https://example.org/b.png) [c](javascript:d) `&lt;`');
   expect(textOf(rich)).toBe('a <none> & b c &lt;');

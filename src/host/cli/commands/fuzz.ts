@@ -26,7 +26,7 @@ export const runFuzz: CommandRun = async (parsed, context) => {
   return report.ok ? exitStatus.good : exitStatus.failed;
 };
 
-/** What `--json` prints. The id of a violated invariant has the key `law`, because that key is released. */
+/** What `--json` prints. The id of a violated invariant has the key `law`. */
 export function jsonReport(results: readonly SeedResult[]) {
   const violations = results
     .flatMap((result) => result.violations)

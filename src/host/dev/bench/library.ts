@@ -146,7 +146,7 @@ async function measurePods(): Promise<BenchResult> {
   const [ours, theirs] = await inTurns(3, () => resultOf(PODS), hasPeer ? () => resultOf(PEER_PODS) : undefined);
   const peer = theirs === undefined ? `it needs ${PEER} in the current directory` : { name: PEER, value: theirs };
   const result = againstPeer({ name, value: ours, unit: 'ms' }, peer, ['≤', 1]);
-  // Earlier releases give this ratio the other way round: how many times as fast we are.
+  // Unlike the others, this ratio says how many times as fast we are, as docs/FORMATS.md states.
   return theirs === undefined ? result : { ...result, ratio: round(theirs / ours) };
 }
 

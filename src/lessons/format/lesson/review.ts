@@ -1,4 +1,4 @@
-/** The record of a solved lesson, in the fields that every release reads. `skills/` schedules the reviews. */
+/** The record of a solved lesson. `skills/` schedules the reviews. */
 
 export interface Success {
   readonly done: boolean;

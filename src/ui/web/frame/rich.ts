@@ -127,17 +127,10 @@ function nodesOf(token: MarkedToken, docs: DocsOptions | undefined): Rich | Rich
       return src === undefined ? token.text : { tag: 'img', children: [], attributes: { src, alt: token.text } };
     }
     case 'html':
-      if (token.text.startsWith('<!--')) return [];
-      return (docs && writtenAnchors(token.text)) ?? token.text;
+      return token.text.startsWith('<!--') ? [] : token.text;
     default:
       return inner ?? decoded('text' in token ? token.text : token.raw);
   }
-}
-
-/** The docs keep the anchor of a heading that has gone as `<a id="…"></a>`. @returns undefined for any other HTML */
-function writtenAnchors(html: string): Rich[] | undefined {
-  if (!/^(<a id="[^"]+">|<\/a>|\s)+$/.test(html)) return undefined;
-  return [...html.matchAll(/"([^"]+)"/g)].map(([, id = '']) => ({ tag: 'span', children: [], attributes: { id } }));
 }
 
 /** The keyboard must be able to focus an element that scrolls sideways. */

@@ -1,5 +1,4 @@
 /** Keeps the shell's last output and its history, so that they are still there after a reload. */
-import { folderOf, joinPath } from '../../../platform/path.ts';
 import { fields, text, texts } from '../../../shell/laptop/sessions/json-shape.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import type { TutorOptions } from '../../tutor/app/options.ts';
@@ -26,7 +25,6 @@ const UNCHANGED = 'unchanged/sandbox';
 
 /** @returns a function to call before each frame: it restores the output the first time, and then saves each change */
 export function keepOutput({ platform, progressPath }: TutorOptions, sandboxLink: () => Link, first: Link) {
-  const folder = folderOf(progressPath);
   let isRestored = false;
   const onChange = memoizeLast<void>();
   return ({ lesson: open, policy, terminal }: ViewModel, run: LessonRun | undefined): void => {
@@ -39,8 +37,7 @@ export function keepOutput({ platform, progressPath }: TutorOptions, sandboxLink
       ? run?.arrival === 'back'
       : (first.saved ?? first.moment) !== undefined || first.view === 'sandbox';
     if (!isRestored && isSameCluster) {
-      // Earlier versions had one file for all clusters.
-      const kept = readJson(platform.files, path) ?? readJson(platform.files, joinPath(folder, 'output.json'));
+      const kept = readJson(platform.files, path);
       if (isKeptOutput(kept) && kept.lesson === lesson) {
         insertLines(terminal.scrollback, kept.lines);
         terminal.editor = createEditor(kept.history);

@@ -104,7 +104,7 @@ If the tutor is killed with \`kill -9\` meanwhile, you find the copy in a folder
   views: {
     home: '## First screen and lists\n\nThe first screen and the lists of lessons have no prompt, so each letter acts at once. In the terminal, letters that are no short cuts start a search.',
     skills: '## Skills\n\n`skills` shows your [skills](PRACTICE.md), grouped by area.',
-    xray: '## X-ray\n\n`xray` [looks inside a component](USAGE.md#look-inside-a-component). The prompt stays below it, so letters go to the shell, and these keys work only while the line is empty.\n↑ recalls your last command. To move up in the X-ray instead, first press another of these keys, such as ↓.',
+    xray: '## X-ray\n\n`xray` [looks inside a component](USAGE.md#the-scene). The prompt stays below it, so letters go to the shell, and these keys work only while the line is empty.\n↑ recalls your last command. To move up in the X-ray instead, first press another of these keys, such as ↓.',
     trace:
       '## Trace\n\n`trace` lists the messages between the components.\n`>` lets time run until the next notable event, such as a pod that fails. `w` [looks for the cause](USAGE.md#ask-why) of a problem in the cluster.',
     timeline:
@@ -169,7 +169,7 @@ Si mientras tanto el tutor muere por un \`kill -9\`, encontrarás la copia en un
   views: {
     home: '## Primera pantalla y listas\n\nLa primera pantalla y las listas de lecciones no tienen línea de comandos, así que cada letra actúa al instante. En la terminal, las letras que no son atajos inician una búsqueda.',
     skills: '## Habilidades\n\n`habilidades` muestra tus [habilidades](PRACTICE.es.md), agrupadas por área.',
-    xray: '## Radiografía\n\n`radiografía` [mira dentro de un componente](USAGE.es.md#mira-dentro-de-un-componente). La línea de comandos sigue debajo, así que las letras van a la shell, y estas teclas solo funcionan mientras la línea está vacía.\n↑ recupera tu último comando. Para subir dentro de la radiografía, pulsa antes otra de estas teclas, como ↓.',
+    xray: '## Radiografía\n\n`radiografía` [mira dentro de un componente](USAGE.es.md#la-escena). La línea de comandos sigue debajo, así que las letras van a la shell, y estas teclas solo funcionan mientras la línea está vacía.\n↑ recupera tu último comando. Para subir dentro de la radiografía, pulsa antes otra de estas teclas, como ↓.',
     trace:
       '## Traza\n\n`traza` lista los mensajes entre los componentes.\n`>` deja correr el tiempo hasta el siguiente suceso destacado, como un pod que falla. `w` [busca la causa](USAGE.es.md#pregunta-por-qué) de un problema del clúster.',
     timeline:

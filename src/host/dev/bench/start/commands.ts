@@ -8,7 +8,7 @@ import { runProgram, type Usage } from '../processes.ts';
 
 const unit = 'ms CPU';
 const GET_NODES = ['-c', 'kubectl get nodes'];
-/** These have had the same clusters, goals and number of fixes since the second release, so `--against` compares equal work. */
+/** Their clusters, goals and fixes seldom change, so `--against` compares equal work. */
 const VERIFIED = [
   'terminating',
   'service-selector',

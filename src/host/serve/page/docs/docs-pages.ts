@@ -138,8 +138,8 @@ function docOf(source: string, text: string): Doc {
   };
 }
 
-/** Skips the link to the page in the other language, which is in italics, and anchors. */
+/** Skips the link to the page in the other language, which is in italics. */
 function firstParagraph(markdown: string): string {
   const paragraphs = markdown.trim().split('\n\n');
-  return paragraphs.find((paragraph) => !/^(\*\[|<a id=.*<\/a>$)/.test(paragraph)) ?? '';
+  return paragraphs.find((paragraph) => !paragraph.startsWith('*[')) ?? '';
 }

@@ -136,8 +136,6 @@ function bootstrapObjects(server: Server): readonly KubeObject[] {
     authenticationInfo(server),
     ...flow,
     ...LOCAL_API_SERVICES,
-    // Last: sessions are saved as the difference to a fresh cluster of version 0.1.0, which lacks this object. In the middle it would
-    // change the revision of every object after it.
     tokenTracking(server),
   ];
 }

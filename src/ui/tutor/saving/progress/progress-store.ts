@@ -115,7 +115,7 @@ export class ProgressStore {
     this.#file = { ...progressIn(text, this.#files, this.#path), text };
     const { progress: inFile, state } = this.#file;
     this.#progress = this.#progress === emptyProgress ? inFile : merge(inFile, this.#progress, this.#unsavedLessons);
-    // Browser tabs and older releases take no lock, so they may have overwritten our last write.
+    // Browser tabs take no lock, so they may have overwritten our last write.
     const isOverwritten = this.#hasWritten && state === 'read' && resultsMissingIn(inFile, this.#progress);
     this.#isUnsaved ||= isOverwritten || isUnusable(state);
   }

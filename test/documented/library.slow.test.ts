@@ -1,15 +1,12 @@
-/**
- * Every option and member of the library in the second release (commit 91dc6d9f), with the built package. The type check holds its types to these
- * calls too. Only add calls, never change or remove them.
- */
+/** The options and members of the library that the docs show, with the built package. The type check holds its types to these calls too. */
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type * as api from '../../src/host/library/api.ts';
-import { program } from './run-line.ts';
+import { bin } from '../support/built-program.ts';
 
-const library: typeof api = createRequire(program)('k8s-descompuesto');
+const library: typeof api = createRequire(bin)('k8s-descompuesto');
 
 async function open(options?: api.ClusterOptions): Promise<api.Cluster> {
   const cluster = await library.createCluster(options);
@@ -108,7 +105,7 @@ test('the options describe the cluster, its images and the timers', async () => 
 });
 
 test('the copy of a dump keeps its Secrets only when asked', async () => {
-  const dump = join(import.meta.dirname, 'files/second/dump.yaml');
+  const dump = join(import.meta.dirname, '../released/files/second/dump.yaml');
   const [without, whole] = [await open({ cluster: dump }), await open({ cluster: dump, withSecrets: true })];
   expect([without, whole].map((each) => atob(each.get('secret/key', 'shop')?.['data'].word))).toEqual([
     'left-out',
@@ -116,3 +113,15 @@ test('the copy of a dump keeps its Secrets only when asked', async () => {
   ]);
   expect(without.notice).toContain('shop/key');
 });
+
+test('a refusal has a code and a reason, and `await using` closes a cluster', async () => {
+  const cluster = await library.createCluster({
+    cluster: { workers: 1, machines: 'ready', addons: { kubeProxy: true } },
+  });
+  const refusal: Pick<api.ApplyError, 'code' | 'reason'> = { code: 422, reason: 'Invalid' };
+  await expect(cluster.apply({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'A_' } })).rejects.toMatchObject(
+    refusal,
+  );
+  await cluster[Symbol.asyncDispose]();
+  await expect(async () => cluster.run('true')).rejects.toThrow(/closed/);
+}, 60_000);

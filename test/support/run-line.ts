@@ -1,11 +1,9 @@
-/** Runs a command line in bash, as in a user's script, with the built program as `k8s-descompuesto`. K8SD_PROGRAM selects another build. */
+/** Runs a command line in bash, as in a user's script, with the built program as `k8s-descompuesto`. */
 import { execFile } from 'node:child_process';
 import { cpSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { bin } from '../support/built-program.ts';
-
-export const program = process.env['K8SD_PROGRAM'] ?? bin;
+import { bin } from './built-program.ts';
 
 /** Temporary folder, created on first use; created again if another test file of the same worker has removed it. */
 let place = '';
@@ -21,14 +19,15 @@ export interface Ended {
   readonly errors: string;
 }
 
-/** Runs the line in a new folder with a copy of `files/` and no saved progress. */
+/** Runs the line in a new folder with a copy of `documented/files` and `released/files`, and no saved progress. */
 export function run(line: string): Promise<Ended> {
   if (place === '') {
-    place = mkdtempSync(join(tmpdir(), 'k8sd-released-'));
-    symlinkSync(program, join(place, 'k8s-descompuesto'));
+    place = mkdtempSync(join(tmpdir(), 'k8sd-line-'));
+    symlinkSync(bin, join(place, 'k8s-descompuesto'));
   }
   const folder = mkdtempSync(join(place, 'run-'));
-  cpSync(join(import.meta.dirname, 'files'), folder, { recursive: true });
+  for (const owner of ['documented', 'released'])
+    cpSync(join(import.meta.dirname, '..', owner, 'files'), folder, { recursive: true });
   const env = {
     PATH: [place, join(process.execPath, '..'), process.env['PATH']].join(delimiter),
     HOME: folder,

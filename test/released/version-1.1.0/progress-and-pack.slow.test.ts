@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inflateSync } from 'node:zlib';
 import { afterAll, expect, test } from 'vitest';
-import { removeTemporaryFolder, run } from '../run-line.ts';
+import { removeTemporaryFolder, run } from '../../support/run-line.ts';
 
 afterAll(removeTemporaryFolder);
 

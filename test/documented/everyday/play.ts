@@ -4,7 +4,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'nod
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 
-export interface Result {
+interface Result {
   readonly status: number;
   /** stdout and stderr together. */
   readonly output: string;
@@ -18,7 +18,7 @@ export const FILES = readdirSync(folder).sort();
 /** bash runs the lines of this file. Each of the others is one script of `shell`, with one cluster. */
 const ON_HOST = 'program.txt';
 
-export function linesOf(file: string): string[] {
+function linesOf(file: string): string[] {
   return readFileSync(join(folder, file), 'utf8').trimEnd().split('\n');
 }
 

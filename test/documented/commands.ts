@@ -1,11 +1,11 @@
 /**
- * Command lines that users may have in scripts since the first release (commit dc3c59b): every command and flag, with exit status and JSON structure.
- * Each gave this result there and must give it in all later versions. Only add lines, never change or remove them.
+ * The command lines that today's docs show, with their exit statuses and the shapes of their JSON. A program that follows the docs must keep
+ * working, so a row changes only together with the docs, and with an upgrade step in the changelog.
  */
 import { oneOf, type Shape } from './shape.ts';
 
-export interface ReleasedLine {
-  /** Run by bash in a folder with a copy of `files/`. */
+export interface DocumentedLine {
+  /** Run by bash in a folder with the files of `support/run-line.ts`. */
   readonly line: string;
   readonly status: number;
   /** Expected stdout. Default: some text if the status is 0, otherwise nothing. */
@@ -79,7 +79,78 @@ const figures: Shape = {
 };
 const health: Shape = { ok: 'boolean', checks: [{ name: 'string', ok: 'boolean', detail: 'string' }] };
 
-export const RELEASED: readonly ReleasedLine[] = [
+const report: Shape = {
+  ok: 'boolean',
+  counts: { accepted: 'number', refused: 'number', skipped: 'number', warnings: 'number' },
+  notes: ['string'],
+  results: [
+    {
+      file: 'string',
+      line: 'number',
+      apiVersion: 'string',
+      kind: 'string',
+      namespace: 'string',
+      name: 'string',
+      verdict: 'string',
+      warnings: ['string'],
+      'refusal?': { code: 'number', reason: 'string', message: 'string', 'dependent?': 'string', 'hint?': 'string' },
+    },
+  ],
+};
+const exam: Shape = {
+  certificate: 'string',
+  seed: 'number',
+  minutes: 'number',
+  percent: 'number',
+  needed: 'number',
+  domains: [{ name: 'string', percent: 'number' }],
+  competences: [{ id: 'string', name: 'string', percent: 'number' }],
+  tasks: [
+    {
+      task: 'number',
+      lesson: 'string',
+      title: 'string',
+      domain: 'string',
+      competences: ['string'],
+      isBegun: 'boolean',
+      isShortCut: 'boolean',
+      credit: 'number',
+      unmet: ['string'],
+      debrief: 'string',
+    },
+  ],
+};
+
+const chart: Shape = { id: 'string', description: 'string', initial: 'string', states: {} };
+const skills: Shape = [
+  {
+    id: 'string',
+    area: 'string',
+    title: { en: 'string', es: 'string' },
+    state: 'string',
+    lessons: ['string'],
+    exercises: ['string'],
+  },
+];
+const trials: Shape = {
+  project: 'string',
+  ok: 'boolean',
+  stages: [{ id: 'string', ok: 'boolean', tried: 'boolean', detail: 'string', task: 'string' }],
+};
+const incident: Shape = {
+  seed: 'number',
+  level: 'number',
+  system: 'string',
+  ticket: 'string',
+  symptom: 'string',
+  solution: ['string'],
+  causes: [{ id: 'string', area: 'string', skills: ['string'] }],
+};
+const answer: Shape = { lines: [{ text: 'string', kind: 'string', depth: 'number' }] };
+
+const custom = `echo '{apiVersion: a.io/v1, kind: Thing, metadata: {name: a}}' > thing.yaml`;
+
+export const COMMANDS: readonly DocumentedLine[] = [
   // Without a terminal, the tutor prints its usage.
   { line: 'k8s-descompuesto', status: 0 },
   { line: 'k8s-descompuesto | head -n 1', status: 0 },
@@ -125,9 +196,7 @@ export const RELEASED: readonly ReleasedLine[] = [
   { line: 'k8s-descompuesto lessons --lessons nosuch', status: 1, prints: 'text' },
   { line: 'k8s-descompuesto lessons extra', status: 2 },
 
-  // These two lessons use every field of the lesson format, so `verify` shows that each still works.
-  { line: 'k8s-descompuesto verify every-field --lessons lessons --seeds 1 --json', status: 0, prints: proofs },
-  { line: 'k8s-descompuesto verify every-fault --lessons lessons --seeds=1', status: 0 },
+  { line: 'k8s-descompuesto verify every-fault --lessons lessons --seeds=1 --json', status: 0, prints: proofs },
   {
     line: 'rm lessons/every-fault/e[ns].md; k8s-descompuesto verify every-fault --lessons lessons --json',
     status: 1,
@@ -223,5 +292,77 @@ export const RELEASED: readonly ReleasedLine[] = [
     line: 'mkdir -p state/k8s-descompuesto; echo x >state/k8s-descompuesto/progress.json; k8s-descompuesto doctor --json',
     status: 1,
     prints: health,
+  },
+
+  { line: 'k8s-descompuesto check -f manifests -o json', status: 1, prints: report },
+  {
+    line: `echo '{apiVersion: v1, kind: Secret, metadata: {name: a}}' |
+      k8s-descompuesto check --file - -n team --cluster second/dump.yaml --with-secrets --output json`,
+    status: 0,
+    prints: report,
+  },
+  { line: 'k8s-descompuesto check -f nosuch', status: 2 },
+  { line: 'k8s-descompuesto check -f - </dev/null', status: 2 },
+  { line: 'k8s-descompuesto check', status: 2 },
+
+  { line: 'k8s-descompuesto exam ckad --tasks 1 --minutes 1 --seed 1 --lang es --json', status: 0, prints: exam },
+  { line: 'k8s-descompuesto exam nosuch', status: 2 },
+
+  { line: 'k8s-descompuesto images nginx | grep docker.io/library/nginx', status: 0 },
+  { line: 'k8s-descompuesto images nosuch', status: 1 },
+
+  { line: 'k8s-descompuesto handout new-fields --lessons second/pack --lang es | grep "Campos nuevos"', status: 0 },
+  { line: 'k8s-descompuesto handout', status: 2 },
+
+  { line: 'k8s-descompuesto learn new-fields --lessons second/pack --export md | grep "^# New fields"', status: 0 },
+  {
+    line: 'k8s-descompuesto learn press-enter first-look --present --minutes 5 --link https://example.org --room --host 127.0.0.1 --port 0',
+    status: 0,
+  },
+  { line: 'k8s-descompuesto learn --export html', status: 2 },
+  { line: 'k8s-descompuesto learn press-enter --room', status: 2 },
+  { line: 'echo no | PATH=$PWD:$PATH k8s-descompuesto learn service-selector --on mine', status: 1, prints: 'text' },
+  { line: 'PATH=$PWD:$PATH k8s-descompuesto learn service-selector --on nosuch', status: 2 },
+
+  {
+    line: "k8s-descompuesto shell --cluster second/dump.yaml -c 'kubectl get secret,pod -n shop -o yaml' >out && ! grep b3Blbg out && grep 8000-000000000002 out",
+    status: 0,
+  },
+  {
+    line: 'k8s-descompuesto schedule --cluster second/dump.yaml shop/web -o json',
+    status: 0,
+    prints: { pod: 'string', node: 'string' },
+  },
+
+  {
+    line: 'k8s-descompuesto web --out site --lesson new-fields --lessons second/pack --lang es && ls site/index.html',
+    status: 0,
+  },
+  { line: 'k8s-descompuesto web --out site --port 1', status: 2 },
+
+  { line: 'k8s-descompuesto machines', status: 0 },
+  { line: 'k8s-descompuesto machines --json', status: 0, prints: [chart] },
+  { line: 'k8s-descompuesto machines kube-scheduler --json', status: 0, prints: chart },
+  { line: 'k8s-descompuesto machines kube-scheduler --mermaid', status: 0 },
+  { line: 'k8s-descompuesto machines nosuch', status: 2 },
+  {
+    line: `${custom}; k8s-descompuesto check -f pod.yaml -f thing.yaml --skip Thing -o json`,
+    status: 0,
+    prints: report,
+  },
+  { line: `${custom}; k8s-descompuesto check -f pod.yaml -f thing.yaml --ignore-unknown-kinds`, status: 0 },
+
+  { line: 'k8s-descompuesto skills --json', status: 0, prints: skills },
+  { line: 'k8s-descompuesto practice', status: 0 },
+  { line: 'k8s-descompuesto practice nosuch', status: 2 },
+  { line: 'k8s-descompuesto incident --seed 1 --level 1 --json', status: 0, prints: incident },
+  { line: 'k8s-descompuesto incident --level 4', status: 2 },
+  { line: 'mkdir mine; k8s-descompuesto try my-cafe --files mine --stage 1 --json', status: 1, prints: trials },
+  { line: 'k8s-descompuesto try nosuch', status: 2 },
+  { line: 'k8s-descompuesto play', status: 2 },
+  {
+    line: "k8s-descompuesto shell --cluster single -c 'kubectl run a --image=nosuch >/dev/null; sleep 30; why pod/a --json; true'",
+    status: 0,
+    prints: answer,
   },
 ];
