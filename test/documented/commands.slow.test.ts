@@ -39,7 +39,10 @@ test('each flag that the docs show exists', () => {
       .map((name) => `docs/${name}`),
   ];
   const names = commands.map(({ name }) => name).join('|');
-  const shown = new RegExp(`(?:k8s-descompuesto(?: (${names}))?|\`(${names}))((?: [^\\s\`|;&'"]+)*)`, 'g');
+  const shown = new RegExp(
+    `(?:(?<=^|\`|npx |[$|] )k8s-descompuesto(?: (${names}))?|\`(${names}))((?: [^\\s\`|;&'"]+)*)`,
+    'gm',
+  );
   const used = pages.flatMap((page) =>
     [...readFileSync(page, 'utf8').matchAll(shown)].flatMap(([, afterProgram, alone, words = '']) =>
       [...words.matchAll(/ --([a-z-]+)/g)].map(([, flag]) => ({ page, name: afterProgram ?? alone, flag })),
