@@ -1,8 +1,8 @@
 /** Passes questions to the rules that add-ons bring. */
 
 import { ADDONS } from '../../sim/addons/addons.ts';
-import type { Diagnosis, DiagnosisContext } from '../../sim/addons/diagnosis.ts';
-import type { Finding } from '../../sim/addons/finding.ts';
+import type { Diagnosis, DiagnosisContext } from '../../sim/diagnosis/diagnosis.ts';
+import type { Finding } from '../../sim/diagnosis/finding.ts';
 import type { KubeObject } from '../../sim/k8s/api/types.ts';
 import { deepest } from './deepest.ts';
 

@@ -1,7 +1,7 @@
 /** `why` in one sentence, for the judge of incidents and the result of an exam. */
 
-import { areSame, machineRef } from '../../sim/addons/refs.ts';
 import type { World } from '../../sim/cluster/world.ts';
+import { areSame, machineRef } from '../../sim/diagnosis/refs.ts';
 import { beliefBehind } from './beliefs/beliefs.ts';
 import { whyMachines } from './control-plane/machines.ts';
 import { causesOf, defined, type Finding } from './finding.ts';

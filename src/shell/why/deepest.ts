@@ -1,6 +1,6 @@
 /** Chooses between the answers of independent rules to one question. */
 
-import type { Findings } from '../../sim/addons/finding.ts';
+import type { Findings } from '../../sim/diagnosis/finding.ts';
 import { causesOf, defined, type Finding } from './finding.ts';
 import { isOnlyStatus } from './origins/topics.ts';
 

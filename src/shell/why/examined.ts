@@ -1,6 +1,6 @@
 /** What `why` says if it finds no fault: what it has examined, and the errors that pods have logged. */
 
-import { machineRef } from '../../sim/addons/refs.ts';
+import { machineRef } from '../../sim/diagnosis/refs.ts';
 import type { KubeObject, Pod } from '../../sim/k8s/api/types.ts';
 import { diskSpace } from '../../sim/kernel/files/disks.ts';
 import { SECOND } from '../../sim/lib/units.ts';

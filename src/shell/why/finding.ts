@@ -1,6 +1,13 @@
 /** What all core rules share: the investigation, its machines and processes, and ways to create and merge findings. */
 
-import type { DiagnosisContext } from '../../sim/addons/diagnosis.ts';
+import { etcdClusterWithId } from '../../sim/cluster/observe/close-ups/etcd-members.ts';
+import { clusterDisk } from '../../sim/cluster/observe/etcd.ts';
+import { objectNamed, objectsOf } from '../../sim/cluster/observe/objects.ts';
+import type { Memories, ProcessOf } from '../../sim/cluster/observe/processes.ts';
+import { hostsOf } from '../../sim/cluster/spec/hosts.ts';
+import type { HostSpec } from '../../sim/cluster/spec/spec.ts';
+import type { ClusterSpec, LoggedInput, World } from '../../sim/cluster/world.ts';
+import type { DiagnosisContext } from '../../sim/diagnosis/diagnosis.ts';
 import {
   type Finding,
   type Findings,
@@ -9,15 +16,8 @@ import {
   type Kind,
   type Stated,
   type Statement,
-} from '../../sim/addons/finding.ts';
-import { keyOf, kindOf, type Ref } from '../../sim/addons/refs.ts';
-import { etcdClusterWithId } from '../../sim/cluster/observe/close-ups/etcd-members.ts';
-import { clusterDisk } from '../../sim/cluster/observe/etcd.ts';
-import { objectNamed, objectsOf } from '../../sim/cluster/observe/objects.ts';
-import type { Memories, ProcessOf } from '../../sim/cluster/observe/processes.ts';
-import { hostsOf } from '../../sim/cluster/spec/hosts.ts';
-import type { HostSpec } from '../../sim/cluster/spec/spec.ts';
-import type { ClusterSpec, LoggedInput, World } from '../../sim/cluster/world.ts';
+} from '../../sim/diagnosis/finding.ts';
+import { keyOf, kindOf, type Ref } from '../../sim/diagnosis/refs.ts';
 import type { KubeObject, Node } from '../../sim/k8s/api/types.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { Host, KernelState, Process } from '../../sim/kernel/state.ts';

@@ -1,9 +1,9 @@
 /** Prepares an investigation: an index of the running processes, and the core rules that add-ons may call. */
 
-import type { ProcessWith } from '../../sim/addons/diagnosis.ts';
-import { latest } from '../../sim/addons/finding.ts';
 import { customObjects, objectsOf } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
+import type { ProcessWith } from '../../sim/diagnosis/diagnosis.ts';
+import { latest } from '../../sim/diagnosis/finding.ts';
 import type { KubeObject, Node, Pod } from '../../sim/k8s/api/types.ts';
 import type { Process } from '../../sim/kernel/state.ts';
 import { newBudget } from './budget.ts';

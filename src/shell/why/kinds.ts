@@ -1,5 +1,5 @@
-import type { NoEvidence } from '../../sim/addons/finding.ts';
-import type { Ref } from '../../sim/addons/refs.ts';
+import type { NoEvidence } from '../../sim/diagnosis/finding.ts';
+import type { Ref } from '../../sim/diagnosis/refs.ts';
 import type { Retired } from './then-and-now.ts';
 
 /** The kinds of finding of this folder, each with its evidence. */
@@ -44,6 +44,6 @@ export interface GeneralKinds {
   keepsSaying: { subject: Ref; error: string };
 }
 
-declare module '../../sim/addons/finding.ts' {
+declare module '../../sim/diagnosis/finding.ts' {
   interface Kinds extends GeneralKinds {}
 }

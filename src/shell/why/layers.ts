@@ -1,7 +1,7 @@
 /** The rules that `why` asks if the user names no subject. */
 
-import type { Findings } from '../../sim/addons/finding.ts';
 import { customObjects, objectsOf } from '../../sim/cluster/observe/objects.ts';
+import type { Findings } from '../../sim/diagnosis/finding.ts';
 import type { KubeObject, Pod, Service } from '../../sim/k8s/api/types.ts';
 import { DIAGNOSES } from './addon-rules.ts';
 import { whyOldCaches } from './beliefs/caches.ts';

@@ -1,9 +1,9 @@
 /** Finds the component, machine or object that the user has named, and the rules that judge it. */
 
-import { latest } from '../../sim/addons/finding.ts';
-import { componentRef, machineRef, type Ref } from '../../sim/addons/refs.ts';
 import { objectNamed } from '../../sim/cluster/observe/objects.ts';
 import { hostsOf } from '../../sim/cluster/spec/hosts.ts';
+import { latest } from '../../sim/diagnosis/finding.ts';
+import { componentRef, machineRef, type Ref } from '../../sim/diagnosis/refs.ts';
 import type { KubeObject, Pod, Service } from '../../sim/k8s/api/types.ts';
 import { unreadSettings } from './beliefs/beliefs.ts';
 import { whyOldCaches } from './beliefs/caches.ts';

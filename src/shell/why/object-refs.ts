@@ -1,7 +1,7 @@
 /** Makes references to objects, and finds the objects again, also in a copy of the world. Generated names are matched through owners. */
 
-import { areAlike, type ObjectRef, objectRef, type Ref } from '../../sim/addons/refs.ts';
 import { customObjects, objectNamed, objectsOf } from '../../sim/cluster/observe/objects.ts';
+import { areAlike, type ObjectRef, objectRef, type Ref } from '../../sim/diagnosis/refs.ts';
 import type { KubeObject } from '../../sim/k8s/api/types.ts';
 import type { KernelState } from '../../sim/kernel/state.ts';
 

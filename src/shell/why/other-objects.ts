@@ -1,7 +1,7 @@
 /** Explains Jobs that fail, autoscalers without metrics, and APIServices that are not available. */
 
-import { latest } from '../../sim/addons/finding.ts';
 import { isTrue, objectNamed, objectsOf } from '../../sim/cluster/observe/objects.ts';
+import { latest } from '../../sim/diagnosis/finding.ts';
 import type { KubeObject, Pod } from '../../sim/k8s/api/types.ts';
 import { wallMs } from '../../sim/kernel/kernel.ts';
 import { has, text } from '../../sim/lib/fields.ts';

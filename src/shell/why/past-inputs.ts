@@ -1,13 +1,13 @@
 /** Searches the input log for the user action that may have caused a problem. `origins/` tests these suspects. */
 
-import type { ObjectTarget } from '../../sim/addons/diagnosis.ts';
-import { latest } from '../../sim/addons/finding.ts';
-import { machineRef, objectRef, type Ref } from '../../sim/addons/refs.ts';
 import { kubeadmFiles } from '../../sim/cluster/bootstrap/files.ts';
 import { definitionOf, describeFault, type Fault, type FaultKind } from '../../sim/cluster/faults/faults.ts';
 import { objectNamed, partsOfTarget } from '../../sim/cluster/observe/objects.ts';
 import type { Input } from '../../sim/cluster/world.ts';
 import { isChange } from '../../sim/cluster/world.ts';
+import type { ObjectTarget } from '../../sim/diagnosis/diagnosis.ts';
+import { latest } from '../../sim/diagnosis/finding.ts';
+import { machineRef, objectRef, type Ref } from '../../sim/diagnosis/refs.ts';
 import { findKind } from '../../sim/k8s/api/kinds.ts';
 import type { CloudCollection } from '../../sim/k8s/api/protocols/cloud.ts';
 import type { ConfigMap, KubeObject } from '../../sim/k8s/api/types.ts';

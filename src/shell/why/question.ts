@@ -1,8 +1,8 @@
 /** What the steps of an answer pass to each other. */
 
-import type { Findings } from '../../sim/addons/finding.ts';
 import type { Way } from '../../sim/cluster/observe/requests/ways.ts';
 import type { World } from '../../sim/cluster/world.ts';
+import type { Findings } from '../../sim/diagnosis/finding.ts';
 import type { KubeObject } from '../../sim/k8s/api/types.ts';
 import type { Finding, Investigation } from './finding.ts';
 

@@ -1,7 +1,7 @@
 /** Finds components and add-ons that look healthy, but keep logging errors. */
 
-import { componentRef } from '../../sim/addons/refs.ts';
 import { objectsOf } from '../../sim/cluster/observe/objects.ts';
+import { componentRef } from '../../sim/diagnosis/refs.ts';
 import type { Pod } from '../../sim/k8s/api/types.ts';
 import type { KernelState, LogLine, Process } from '../../sim/kernel/state.ts';
 import { SECOND } from '../../sim/lib/units.ts';

@@ -1,7 +1,7 @@
 /** What is wrong, without the experiments that look for origins and cures. */
 
-import { hostOf, keyOf } from '../../sim/addons/refs.ts';
 import type { World } from '../../sim/cluster/world.ts';
+import { hostOf, keyOf } from '../../sim/diagnosis/refs.ts';
 import { lookAhead } from './ahead/look-ahead.ts';
 import { isPart } from './ahead/sightings.ts';
 import { causesOf, defined, type Finding, type Investigation, type Kind, problemsOf, remark } from './finding.ts';

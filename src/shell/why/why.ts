@@ -3,9 +3,9 @@
  * evidence, and try small edits.
  */
 
-import type { Findings } from '../../sim/addons/finding.ts';
-import { areAlike, refersTo } from '../../sim/addons/refs.ts';
 import type { World } from '../../sim/cluster/world.ts';
+import type { Findings } from '../../sim/diagnosis/finding.ts';
+import { areAlike, refersTo } from '../../sim/diagnosis/refs.ts';
 import type { KubeObject } from '../../sim/k8s/api/types.ts';
 import { lookAhead } from './ahead/look-ahead.ts';
 import { afterOpening, isOpening, openingOf } from './ahead/opening.ts';

@@ -1,4 +1,4 @@
-import type { Sentences } from '../../sim/addons/finding.ts';
+import type { Sentences } from '../../sim/diagnosis/finding.ts';
 import type { GeneralKinds } from './kinds.ts';
 import { whyEnglish } from './print/words-en.ts';
 import { describeRetired } from './then-and-now.ts';

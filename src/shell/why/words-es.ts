@@ -1,4 +1,4 @@
-import type { Sentences } from '../../sim/addons/finding.ts';
+import type { Sentences } from '../../sim/diagnosis/finding.ts';
 import type { GeneralKinds } from './kinds.ts';
 import { whySpanish } from './print/words-es.ts';
 import { describeRetired } from './then-and-now.ts';

@@ -1,8 +1,8 @@
 /** What the `index.ts` of an add-on declares. */
 
 import type { Software } from '../apps/app.ts';
+import type { Diagnosis } from '../diagnosis/diagnosis.ts';
 import type { KubeObject } from '../k8s/api/types.ts';
-import type { Diagnosis } from './diagnosis.ts';
 
 export interface Addon<Key extends string = never> extends Software {
   /** The name of its folder. */

@@ -11,7 +11,7 @@ import { setUp } from '../../../src/lessons/start/set-up.ts';
 import { runIn } from '../../../src/lessons/start/unseen.ts';
 import { sentenceOf } from '../../../src/shell/why/print/sentence.ts';
 import { verdictOn } from '../../../src/shell/why/verdicts.ts';
-import type { Finding } from '../../../src/sim/addons/finding.ts';
+import type { Finding } from '../../../src/sim/diagnosis/finding.ts';
 
 const all = openCatalogue(nodeFiles);
 

@@ -6,9 +6,9 @@ import { checkLaws, type Judge, type LawTrial } from '../../../src/lessons/verif
 import { type Answerer, ignoresNames, renamingOf } from '../../../src/lessons/verify/why-laws/renaming.ts';
 import { type Finding, finding } from '../../../src/shell/why/finding.ts';
 import { sentenceOf } from '../../../src/shell/why/print/sentence.ts';
-import { componentRef } from '../../../src/sim/addons/refs.ts';
 import { fileOn } from '../../../src/sim/cluster/observe/machines.ts';
 import type { World } from '../../../src/sim/cluster/world.ts';
+import { componentRef } from '../../../src/sim/diagnosis/refs.ts';
 import { SECOND } from '../../../src/sim/lib/units.ts';
 import { BARE } from './bare-lesson.ts';
 

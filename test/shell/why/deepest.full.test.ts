@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { deepest } from '../../../src/shell/why/deepest.ts';
 import { distinct, type Finding, finding } from '../../../src/shell/why/finding.ts';
-import { objectRef } from '../../../src/sim/addons/refs.ts';
+import { objectRef } from '../../../src/sim/diagnosis/refs.ts';
 import { apply, core, deployment, podSpec, service } from './mistakes.ts';
 import { SLOW, told } from './told.ts';
 

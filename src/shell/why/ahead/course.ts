@@ -1,7 +1,7 @@
 /** Runs a copy of the world ahead, and asks the rules there again and again, until it is clear which symptoms end for good. */
 
-import { kindOf } from '../../../sim/addons/refs.ts';
 import type { World } from '../../../sim/cluster/world.ts';
+import { kindOf } from '../../../sim/diagnosis/refs.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import { canAfford, priceIn, runWithin, shareFor } from '../budget.ts';
 import { hasLostApiServer } from '../control-plane/components.ts';

@@ -1,5 +1,5 @@
-import type { Finding, NoEvidence } from '../../../sim/addons/finding.ts';
-import type { Ref } from '../../../sim/addons/refs.ts';
+import type { Finding, NoEvidence } from '../../../sim/diagnosis/finding.ts';
+import type { Ref } from '../../../sim/diagnosis/refs.ts';
 
 /** The state in which work in progress ends. */
 export type Goal = 'finished' | 'ready' | 'gone';
@@ -25,6 +25,6 @@ export interface AheadKinds {
   searchStopped: NoEvidence;
 }
 
-declare module '../../../sim/addons/finding.ts' {
+declare module '../../../sim/diagnosis/finding.ts' {
   interface Kinds extends AheadKinds {}
 }

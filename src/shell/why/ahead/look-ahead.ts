@@ -1,7 +1,7 @@
 /** Tells faults from work in progress: what ends by itself in a copy of the world is no fault, and has no origin. */
 
-import type { Findings } from '../../../sim/addons/finding.ts';
-import { hostOf, keyOf, kindOf, machineRef, type Ref } from '../../../sim/addons/refs.ts';
+import type { Findings } from '../../../sim/diagnosis/finding.ts';
+import { hostOf, keyOf, kindOf, machineRef, type Ref } from '../../../sim/diagnosis/refs.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import {
   causesOf,

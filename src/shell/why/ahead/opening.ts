@@ -1,7 +1,7 @@
 /** The first line of an answer, which is printed before the look ahead has judged it. */
 
-import type { Findings } from '../../../sim/addons/finding.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
+import type { Findings } from '../../../sim/diagnosis/finding.ts';
 import { defined, type Finding, type Investigation } from '../finding.ts';
 import { isSameProblem } from './sightings.ts';
 

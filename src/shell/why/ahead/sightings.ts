@@ -1,9 +1,9 @@
 /** Recognises a symptom in a copy of the world that has run ahead, where it may have another form, or other pods. */
 
-import { areAlike, areSame, keyOf, kindOf, type ObjectRef, objectRef, type Ref } from '../../../sim/addons/refs.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import { endedWithMachine } from '../../../sim/cluster/observe/unready/ends.ts';
 import type { KernelState } from '../../../sim/cluster/world.ts';
+import { areAlike, areSame, keyOf, kindOf, type ObjectRef, objectRef, type Ref } from '../../../sim/diagnosis/refs.ts';
 import type { KubeObject, PersistentVolume, Pod } from '../../../sim/k8s/api/types.ts';
 import { parseTime } from '../../../sim/lib/time/time.ts';
 import { MILLISECOND } from '../../../sim/lib/units.ts';

@@ -1,4 +1,4 @@
-import type { Sentences } from '../../../sim/addons/finding.ts';
+import type { Sentences } from '../../../sim/diagnosis/finding.ts';
 import type { AheadKinds } from './kinds.ts';
 
 const about = (seconds: number) => (seconds === 1 ? 'un segundo' : `unos ${seconds} s`);

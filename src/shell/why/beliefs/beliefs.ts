@@ -3,7 +3,7 @@
  * that differ in a copy. If that ends a fault, the old belief is its cause, and the change that the program has missed was a correction.
  */
 
-import { areAlike, areSame, hostOf, keyOf, type Ref } from '../../../sim/addons/refs.ts';
+import { areAlike, areSame, hostOf, keyOf, type Ref } from '../../../sim/diagnosis/refs.ts';
 import { text } from '../../../sim/lib/fields.ts';
 import {
   causesOf,

@@ -1,8 +1,8 @@
 /** Compares caches with etcd. A cache that only lags behind is not stale, because its watch will bring the rest. */
 
-import { objectRef } from '../../../sim/addons/refs.ts';
 import { type CacheView, cachesOf } from '../../../sim/cluster/observe/caches.ts';
 import { clusterStore, type EtcdStore, entryAt } from '../../../sim/cluster/observe/etcd.ts';
+import { objectRef } from '../../../sim/diagnosis/refs.ts';
 import { findKind, storageKey } from '../../../sim/k8s/api/kinds.ts';
 import { whyUndecryptable } from '../control-plane/encryption.ts';
 import { type Finding, finding, type Investigation, type Kind, proven, type Statement } from '../finding.ts';

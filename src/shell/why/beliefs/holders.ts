@@ -1,6 +1,6 @@
 /** A belief is what a running program has read once and kept. This module finds the programs that hold beliefs. */
 
-import { componentRef, hostOf, type Ref } from '../../../sim/addons/refs.ts';
+import { componentRef, hostOf, type Ref } from '../../../sim/diagnosis/refs.ts';
 import type { Container, KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
 import type { Process } from '../../../sim/kernel/state.ts';
 import { type Finding, type Investigation, machineOfNode, machinesOf, processOf } from '../finding.ts';

@@ -1,7 +1,7 @@
 /** Restarts programs in a copy of the world, and watches which faults end. */
 
-import { areAlike, type Ref } from '../../../sim/addons/refs.ts';
 import type { Input, World } from '../../../sim/cluster/world.ts';
+import { areAlike, type Ref } from '../../../sim/diagnosis/refs.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import { unitStatus } from '../../../sim/linux/systemd/systemd-units.ts';
 import { canAfford, priceIn, runWithin } from '../budget.ts';

@@ -1,6 +1,6 @@
 /** Compares the variables and files that a program has read with what it would read now. */
 
-import { keyOf } from '../../../sim/addons/refs.ts';
+import { keyOf } from '../../../sim/diagnosis/refs.ts';
 import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
 import { configFromKubeconfig } from '../../../sim/k8s/client/api-client.ts';
 import { wallMs } from '../../../sim/kernel/kernel.ts';

@@ -1,8 +1,8 @@
 /** Explains why machines that are prepared for kubeadm are not part of a cluster yet. */
 
-import { componentRef, machineRef } from '../../../sim/addons/refs.ts';
 import { objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import { hostsOf } from '../../../sim/cluster/spec/hosts.ts';
+import { componentRef, machineRef } from '../../../sim/diagnosis/refs.ts';
 import type { Secret } from '../../../sim/k8s/api/types.ts';
 import { isSwapOn, SWAPS } from '../../../sim/kernel/files/swap.ts';
 import { networkOf } from '../../../sim/linux/network/connection-routing.ts';

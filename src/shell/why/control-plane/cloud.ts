@@ -1,7 +1,7 @@
 /** Explains what the cloud and its controllers do not do: nodes that are not initialized, and load balancers that are missing. */
 
-import { latest } from '../../../sim/addons/finding.ts';
-import { componentRef, machineRef } from '../../../sim/addons/refs.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
+import { componentRef, machineRef } from '../../../sim/diagnosis/refs.ts';
 import { CLOUD_FILE, readCloud } from '../../../sim/k8s/api/protocols/cloud.ts';
 import type { Node, Service } from '../../../sim/k8s/api/types.ts';
 import type { Process } from '../../../sim/kernel/state.ts';

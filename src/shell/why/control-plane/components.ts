@@ -1,11 +1,11 @@
 /** Explains why a machine or a control plane component does not work. */
 
-import { latest } from '../../../sim/addons/finding.ts';
-import { componentRef, machineRef } from '../../../sim/addons/refs.ts';
 import { etcdClusterWithId } from '../../../sim/cluster/observe/close-ups/etcd-members.ts';
 import { clusterDisk, etcdDiskOf } from '../../../sim/cluster/observe/etcd.ts';
 import { isTrue, objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import { runs } from '../../../sim/cluster/observe/processes.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
+import { componentRef, machineRef } from '../../../sim/diagnosis/refs.ts';
 import type { Node } from '../../../sim/k8s/api/types.ts';
 import { swapsOf } from '../../../sim/kernel/files/swap.ts';
 import type { Process } from '../../../sim/kernel/state.ts';

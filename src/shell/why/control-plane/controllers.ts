@@ -1,7 +1,7 @@
 /** Explains single controllers that do not work although the controller manager does. */
 
-import { componentRef } from '../../../sim/addons/refs.ts';
 import { switchedOffControllers } from '../../../sim/cluster/observe/components.ts';
+import { componentRef } from '../../../sim/diagnosis/refs.ts';
 import { type Finding, finding, type Investigation, processesOf } from '../finding.ts';
 import { lastChangeToFile } from '../past-inputs.ts';
 import { whyDenied } from './denied.ts';

@@ -1,8 +1,8 @@
 /** Compares the control plane's machines: the versions and flags of their components, and the files that they must share. */
 
-import { latest } from '../../../sim/addons/finding.ts';
-import { componentRef } from '../../../sim/addons/refs.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
+import { componentRef } from '../../../sim/diagnosis/refs.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import type { Process } from '../../../sim/kernel/state.ts';
 import { deepest } from '../deepest.ts';

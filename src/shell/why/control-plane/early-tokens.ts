@@ -1,6 +1,6 @@
 /** Explains tokens that an API server has issued while its clock was ahead. They are refused until the time of their issue comes. */
 
-import { machineRef } from '../../../sim/addons/refs.ts';
+import { machineRef } from '../../../sim/diagnosis/refs.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import { type Finding, finding, type Investigation, processOf, remark, type Statement } from '../finding.ts';
 import { lastClockFault } from '../past-inputs.ts';

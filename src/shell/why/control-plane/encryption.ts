@@ -1,8 +1,8 @@
 /** Explains objects that an API server cannot decrypt. */
 
-import { latest } from '../../../sim/addons/finding.ts';
-import { componentRef } from '../../../sim/addons/refs.ts';
 import { clusterStore, encryptionPrefixOf, entryAt } from '../../../sim/cluster/observe/etcd.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
+import { componentRef } from '../../../sim/diagnosis/refs.ts';
 import { type Finding, finding, type Investigation, processesOf, type Statement } from '../finding.ts';
 import { lastChangeToFile, lastEtcdRestore } from '../past-inputs.ts';
 

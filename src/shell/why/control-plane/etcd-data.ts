@@ -1,7 +1,5 @@
 /** Explains an etcd that runs on the wrong data directory, or has lost its data. */
 
-import { latest } from '../../../sim/addons/finding.ts';
-import { componentRef, machineRef } from '../../../sim/addons/refs.ts';
 import {
   clusterStore,
   type EtcdServerView,
@@ -10,6 +8,8 @@ import {
   hasCluster,
   isEtcdDisk,
 } from '../../../sim/cluster/observe/etcd.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
+import { componentRef, machineRef } from '../../../sim/diagnosis/refs.ts';
 import {
   etcdHostsOf,
   type Finding,

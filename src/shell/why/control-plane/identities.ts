@@ -1,7 +1,7 @@
 /** Explains components that the API server does not recognize. */
 
-import { componentRef } from '../../../sim/addons/refs.ts';
 import { memoryOf } from '../../../sim/cluster/observe/processes.ts';
+import { componentRef } from '../../../sim/diagnosis/refs.ts';
 import type { Process } from '../../../sim/kernel/state.ts';
 import { parseCertificates } from '../../../sim/lib/certificates/certificate.ts';
 import { type Finding, finding, type Investigation } from '../finding.ts';

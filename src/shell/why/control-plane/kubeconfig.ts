@@ -1,5 +1,5 @@
 /** Explains why kubectl fails although the cluster works. */
-import { componentRef } from '../../../sim/addons/refs.ts';
+import { componentRef } from '../../../sim/diagnosis/refs.ts';
 import { configFromKubeconfig } from '../../../sim/k8s/client/api-client.ts';
 import { type Finding, finding, type Investigation } from '../finding.ts';
 import { lastChangeToFile } from '../past-inputs.ts';

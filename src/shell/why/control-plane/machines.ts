@@ -1,8 +1,8 @@
 /** Finds what is wrong with machines and the network between them, whether or not anybody has suffered from it yet. */
 
-import { machineRef } from '../../../sim/addons/refs.ts';
 import type { FaultKind } from '../../../sim/cluster/faults/faults.ts';
 import { processesRunning } from '../../../sim/cluster/observe/processes.ts';
+import { machineRef } from '../../../sim/diagnosis/refs.ts';
 import { NFT_TABLE } from '../../../sim/k8s/api/protocols/netfilter.ts';
 import { configFromKubeconfig } from '../../../sim/k8s/client/api-client.ts';
 import { diskSpace } from '../../../sim/kernel/files/disks.ts';

@@ -1,7 +1,7 @@
 /** Explains why the API server refuses the pods or Jobs that a controller creates. */
 
-import { latest } from '../../../sim/addons/finding.ts';
 import { objectsOf } from '../../../sim/cluster/observe/objects.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
 import type { KubeEvent, KubeObject } from '../../../sim/k8s/api/types.ts';
 import { deepest } from '../deepest.ts';
 import { defined, type Finding, type Investigation } from '../finding.ts';

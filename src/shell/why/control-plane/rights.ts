@@ -1,7 +1,5 @@
 /** Asks the API server's authorizer about a right, and finds the binding or rule that comes nearest to giving it. */
 
-import { latest } from '../../../sim/addons/finding.ts';
-import { objectRef, type Ref } from '../../../sim/addons/refs.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import {
   type Attributes,
@@ -11,6 +9,8 @@ import {
   type User,
   wouldAllow,
 } from '../../../sim/cluster/observe/requests/authorizer.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
+import { objectRef, type Ref } from '../../../sim/diagnosis/refs.ts';
 import type { KubeObject, PolicyRule, RbacSubject, RoleRef } from '../../../sim/k8s/api/types.ts';
 import { editDistance } from '../../../sim/lib/edit-distance.ts';
 import { type Finding, finding, type Investigation, processesOf, type Statement } from '../finding.ts';

@@ -1,8 +1,8 @@
 /** Explains why a kubelet does not start a static pod. */
 
-import { componentRef, machineRef } from '../../../sim/addons/refs.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import type { Memories } from '../../../sim/cluster/observe/processes.ts';
+import { componentRef, machineRef } from '../../../sim/diagnosis/refs.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import { deepest } from '../deepest.ts';
 import { type Finding, finding, type Investigation, nodeOfMachine, processOf } from '../finding.ts';

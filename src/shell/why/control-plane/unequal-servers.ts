@@ -1,8 +1,8 @@
 /** Finds differences between the API servers of one cluster, which make the answer depend on the server that gets a request. */
 
-import { latest } from '../../../sim/addons/finding.ts';
-import { machineRef } from '../../../sim/addons/refs.ts';
 import type { Memories } from '../../../sim/cluster/observe/processes.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
+import { machineRef } from '../../../sim/diagnosis/refs.ts';
 import { privateKeyIdOf } from '../../../sim/lib/certificates/certificate.ts';
 import { deepest } from '../deepest.ts';
 import { type Finding, finding, type Investigation, processesOf, proven } from '../finding.ts';

@@ -1,8 +1,8 @@
 /** Finds kubelets that are newer than the API server, which an upgrade in the wrong order leaves behind. */
 
-import { machineRef } from '../../../sim/addons/refs.ts';
 import { objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import { minorOf } from '../../../sim/cluster/spec/releases.ts';
+import { machineRef } from '../../../sim/diagnosis/refs.ts';
 import type { Node } from '../../../sim/k8s/api/types.ts';
 import { PACKAGE_LIST } from '../../../sim/lib/linux/packages.ts';
 import { type Finding, finding, type Investigation, machinesOf } from '../finding.ts';

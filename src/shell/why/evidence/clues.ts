@@ -1,6 +1,6 @@
 /** What findings offer to evidence and to trials: their kinds, their references, and the messages and values that they quote. */
 
-import type { Ref } from '../../../sim/addons/refs.ts';
+import type { Ref } from '../../../sim/diagnosis/refs.ts';
 import { isStatement, type Kind, refsIn, type Stated } from '../finding.ts';
 
 export interface Clues {

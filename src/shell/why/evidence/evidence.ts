@@ -1,7 +1,7 @@
 /** Where the rules know no mechanism, follows the paths, variables, names and users in an error to where they come from. */
 
-import { refersTo } from '../../../sim/addons/refs.ts';
 import { isTrue, objectsOf } from '../../../sim/cluster/observe/objects.ts';
+import { refersTo } from '../../../sim/diagnosis/refs.ts';
 import { matchesSelector, selectorOfMap } from '../../../sim/k8s/api/selector.ts';
 import type { KubeObject, Pod, Service } from '../../../sim/k8s/api/types.ts';
 import { has, text } from '../../../sim/lib/fields.ts';

@@ -1,5 +1,5 @@
-import type { Finding, NoEvidence } from '../../../sim/addons/finding.ts';
-import type { Ref } from '../../../sim/addons/refs.ts';
+import type { Finding, NoEvidence } from '../../../sim/diagnosis/finding.ts';
+import type { Ref } from '../../../sim/diagnosis/refs.ts';
 
 /** The kinds of finding of this folder, each with its evidence. */
 export interface EvidenceKinds {
@@ -93,6 +93,6 @@ export interface EvidenceKinds {
   afterEntrypoint: { entrypoint: string };
 }
 
-declare module '../../../sim/addons/finding.ts' {
+declare module '../../../sim/diagnosis/finding.ts' {
   interface Kinds extends EvidenceKinds {}
 }

@@ -1,8 +1,8 @@
 /** Follows a path in an error to its mount and volume: the files there, their mode and owner, and the user who wants them. */
 
-import { machineRef } from '../../../sim/addons/refs.ts';
 import { filesOfImage } from '../../../sim/cluster/observe/images.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
+import { machineRef } from '../../../sim/diagnosis/refs.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import { record, texts } from '../../../sim/lib/fields.ts';
 import { isWithin, parentOf, resolvePath } from '../../../sim/lib/paths.ts';

@@ -1,8 +1,8 @@
 /** Shows what a program was started with, and its last lines where it does nothing. */
 
-import { runsIn } from '../../../sim/addons/diagnosis.ts';
 import { filesOfImage } from '../../../sim/cluster/observe/images.ts';
 import { wasKilledForNode } from '../../../sim/cluster/observe/memory-shortages.ts';
+import { runsIn } from '../../../sim/diagnosis/diagnosis.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import { type Finding, type Investigation, machineOfNode, processesOf } from '../finding.ts';
 import { portsOf } from '../network/services.ts';

@@ -1,7 +1,7 @@
 /** Finds the names in an object that point nowhere, and the names that exist instead. */
 
-import { kindOf, objectRef } from '../../../sim/addons/refs.ts';
 import { customObjects, objectsOf } from '../../../sim/cluster/observe/objects.ts';
+import { kindOf, objectRef } from '../../../sim/diagnosis/refs.ts';
 import { findKind } from '../../../sim/k8s/api/kinds.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';
 import { decodeBase64 } from '../../../sim/lib/base64.ts';

@@ -1,7 +1,7 @@
 /** Tells who has set the variables that an error names, or whose values it repeats. */
 
-import { refersTo } from '../../../sim/addons/refs.ts';
 import { filesOfImage } from '../../../sim/cluster/observe/images.ts';
+import { refersTo } from '../../../sim/diagnosis/refs.ts';
 import type { KubeObject, Pod, Service } from '../../../sim/k8s/api/types.ts';
 import type { Finding, Investigation } from '../finding.ts';
 import { refTo } from '../object-refs.ts';

@@ -1,8 +1,8 @@
 /** Tells who has deleted an object, and follows that to the deletion or the change that led to it. */
 
-import { latest } from '../../../sim/addons/finding.ts';
-import { objectRef, type Ref } from '../../../sim/addons/refs.ts';
 import { deletionsOf, type ObjectName } from '../../../sim/cluster/observe/deletions.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
+import { objectRef, type Ref } from '../../../sim/diagnosis/refs.ts';
 import type { DeletedObject, Deletion, DeletionStep } from '../../../sim/kernel/deletions.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import { MANIFESTS } from '../control-plane/static-pods.ts';

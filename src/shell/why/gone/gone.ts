@@ -1,10 +1,10 @@
 /** Explains an object that has existed and exists no more: who deleted it, when, and its last event. */
 
-import { latest } from '../../../sim/addons/finding.ts';
-import { areSame, type ObjectRef, objectRef, type Ref } from '../../../sim/addons/refs.ts';
 import { deletionsOf, type ObjectName } from '../../../sim/cluster/observe/deletions.ts';
 import { clusterStore } from '../../../sim/cluster/observe/etcd.ts';
 import { currentNamespace } from '../../../sim/cluster/observe/machines.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
+import { areSame, type ObjectRef, objectRef, type Ref } from '../../../sim/diagnosis/refs.ts';
 import { findKind, storageKey } from '../../../sim/k8s/api/kinds.ts';
 import type { KubeEvent } from '../../../sim/k8s/api/types.ts';
 import type { Deletion } from '../../../sim/kernel/deletions.ts';

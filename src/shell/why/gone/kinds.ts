@@ -1,4 +1,4 @@
-import type { Ref } from '../../../sim/addons/refs.ts';
+import type { Ref } from '../../../sim/diagnosis/refs.ts';
 
 /** Who has sent a request: a controller by its ServiceAccount, a kubelet by its node, or else a user with its pod or program. */
 export type Sender =
@@ -24,6 +24,6 @@ export interface GoneKinds {
   lastEvent: { subject: Ref; reason: string; error: string };
 }
 
-declare module '../../../sim/addons/finding.ts' {
+declare module '../../../sim/diagnosis/finding.ts' {
   interface Kinds extends GoneKinds {}
 }

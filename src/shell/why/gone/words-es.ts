@@ -1,4 +1,4 @@
-import type { Sentences } from '../../../sim/addons/finding.ts';
+import type { Sentences } from '../../../sim/diagnosis/finding.ts';
 import type { GoneKinds, Sender } from './kinds.ts';
 
 export const goneSpanish: Sentences<GoneKinds> = {

@@ -5,6 +5,6 @@ export interface LimitsKinds {
   moreLimits: { count: number };
 }
 
-declare module '../../../sim/addons/finding.ts' {
+declare module '../../../sim/diagnosis/finding.ts' {
   interface Kinds extends LimitsKinds {}
 }

@@ -1,4 +1,4 @@
-import type { Ref } from '../../../sim/addons/refs.ts';
+import type { Ref } from '../../../sim/diagnosis/refs.ts';
 
 /** The kinds of finding of this folder, each with its evidence. */
 export interface MemoryKinds {
@@ -14,6 +14,6 @@ export interface MemoryKinds {
   };
 }
 
-declare module '../../../sim/addons/finding.ts' {
+declare module '../../../sim/diagnosis/finding.ts' {
   interface Kinds extends MemoryKinds {}
 }

@@ -1,7 +1,7 @@
 /** Explains kills, evictions and pressure that come from a node's lack of memory. */
 
-import { machineRef } from '../../../sim/addons/refs.ts';
 import { wasKilledForNode } from '../../../sim/cluster/observe/memory-shortages.ts';
+import { machineRef } from '../../../sim/diagnosis/refs.ts';
 import { type MemoryShortage, usageByPod } from '../../../sim/k8s/api/protocols/node-memory.ts';
 import type { ContainerStatus, Pod } from '../../../sim/k8s/api/types.ts';
 import { memoryOfHost } from '../../../sim/linux/cgroups/usage.ts';

@@ -1,7 +1,7 @@
 /** Finds a node's lack of memory when the question is about the node, or about the pods that take its memory and run well. */
 
-import { refersTo } from '../../../sim/addons/refs.ts';
 import { isOver, objectsOf } from '../../../sim/cluster/observe/objects.ts';
+import { refersTo } from '../../../sim/diagnosis/refs.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import { whyNode } from '../control-plane/components.ts';
 import { causesOf, defined, type Finding, type Investigation, machineOfNode, once, problemsOf } from '../finding.ts';

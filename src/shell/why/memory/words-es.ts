@@ -1,4 +1,4 @@
-import type { Sentences } from '../../../sim/addons/finding.ts';
+import type { Sentences } from '../../../sim/diagnosis/finding.ts';
 import type { MemoryKinds } from './kinds.ts';
 
 export const memorySpanish: Sentences<MemoryKinds> = {

@@ -1,6 +1,6 @@
 /** Says on which machine a packet's round trip has failed, and why. */
 
-import type { Ref } from '../../../sim/addons/refs.ts';
+import type { Ref } from '../../../sim/diagnosis/refs.ts';
 import type { RoundTrip } from '../../../sim/kernel/network/round-trip.ts';
 import { type Failure, failureOf } from '../../../sim/linux/network/failure.ts';
 import { causeText } from '../../../sim/linux/network/hop-text.ts';

@@ -1,5 +1,5 @@
-import type { NoEvidence, Statement } from '../../../sim/addons/finding.ts';
-import type { Ref } from '../../../sim/addons/refs.ts';
+import type { NoEvidence, Statement } from '../../../sim/diagnosis/finding.ts';
+import type { Ref } from '../../../sim/diagnosis/refs.ts';
 
 /** Where a packet or its answer is lost, and why. */
 export interface LostAt {
@@ -71,6 +71,6 @@ export interface NetworkKinds {
   unreserved: { subject: Ref; addresses: string };
 }
 
-declare module '../../../sim/addons/finding.ts' {
+declare module '../../../sim/diagnosis/finding.ts' {
   interface Kinds extends NetworkKinds {}
 }

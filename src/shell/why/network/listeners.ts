@@ -1,7 +1,7 @@
 /** Explains why the listeners of a Gateway do not allow a route. */
 
-import { latest } from '../../../sim/addons/finding.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
 import { formatSelector, matchesSelector, selectorOf } from '../../../sim/k8s/api/selector.ts';
 import type { KubeObject, LabelSelector } from '../../../sim/k8s/api/types.ts';
 import { type Finding, finding, type Investigation, type Statement } from '../finding.ts';

@@ -1,9 +1,9 @@
 /** Explains why pods cannot resolve the cluster's names although its name server runs. */
 
-import { latest } from '../../../sim/addons/finding.ts';
-import { machineRef } from '../../../sim/addons/refs.ts';
 import { fileOfPod } from '../../../sim/cluster/observe/machines.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
+import { machineRef } from '../../../sim/diagnosis/refs.ts';
 import type { Pod, Service } from '../../../sim/k8s/api/types.ts';
 import { type Resolver, readResolver } from '../../../sim/lib/network/resolver.ts';
 import { askAddons } from '../addon-rules.ts';

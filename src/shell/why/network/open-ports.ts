@@ -1,8 +1,8 @@
 /** Finds components that obey strangers: they ask for no credentials, or take pods from a URL. */
 
-import { componentRef, machineRef } from '../../../sim/addons/refs.ts';
 import { hasCluster } from '../../../sim/cluster/observe/etcd.ts';
 import { memoryOf, runs } from '../../../sim/cluster/observe/processes.ts';
+import { componentRef, machineRef } from '../../../sim/diagnosis/refs.ts';
 import type { Process } from '../../../sim/kernel/state.ts';
 import { kubeletOf } from '../control-plane/static-pods.ts';
 import { type Finding, finding, type Investigation, processesOf } from '../finding.ts';

@@ -1,7 +1,7 @@
 /** Explains why a node has no range for its pods, or no free address in it. */
 
-import { machineRef } from '../../../sim/addons/refs.ts';
 import { isOver, objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
+import { machineRef } from '../../../sim/diagnosis/refs.ts';
 import type { Node, Pod } from '../../../sim/k8s/api/types.ts';
 import { contains, parseCidr, parseIp } from '../../../sim/lib/address.ts';
 import { parentOf } from '../../../sim/lib/paths.ts';

@@ -1,8 +1,8 @@
 /** Explains faults of the network between pods: missing plugins and routes, and tunnels for which the network is too narrow. */
 
-import { latest } from '../../../sim/addons/finding.ts';
-import { machineRef, type Ref } from '../../../sim/addons/refs.ts';
 import { isTrue, objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
+import { machineRef, type Ref } from '../../../sim/diagnosis/refs.ts';
 import type { Node, Pod } from '../../../sim/k8s/api/types.ts';
 import { BRIDGE_CONFIG, mtuOf } from '../../../sim/k8s/client/netlink.ts';
 import { contains, parseCidr, parseIp } from '../../../sim/lib/address.ts';

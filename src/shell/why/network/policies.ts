@@ -1,8 +1,8 @@
 /** Explains traffic that NetworkPolicies forbid: a Service that no pod may reach, and pods that may not ask the cluster's DNS. */
 
-import { latest } from '../../../sim/addons/finding.ts';
-import { objectRef, type Ref } from '../../../sim/addons/refs.ts';
 import { objectsOf } from '../../../sim/cluster/observe/objects.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
+import { objectRef, type Ref } from '../../../sim/diagnosis/refs.ts';
 import { type Direction, directionsOf } from '../../../sim/k8s/api/kinds/network/networkpolicies.ts';
 import { formatSelector, matchesSelector, selectorOf } from '../../../sim/k8s/api/selector.ts';
 import type { NetworkPolicy, Pod } from '../../../sim/k8s/api/types.ts';

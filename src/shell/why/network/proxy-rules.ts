@@ -1,7 +1,7 @@
 /** Explains why nodes lack the rules of a Service. */
 
-import type { Ref } from '../../../sim/addons/refs.ts';
 import { objectsOf } from '../../../sim/cluster/observe/objects.ts';
+import type { Ref } from '../../../sim/diagnosis/refs.ts';
 import { whyComponent } from '../control-plane/components.ts';
 import { whyNoTable } from '../control-plane/machines.ts';
 import {

@@ -1,8 +1,8 @@
 /** Explains Ingresses that no controller serves, and Gateways and HTTPRoutes that their controller has not accepted. */
 
-import { latest } from '../../../sim/addons/finding.ts';
-import { objectRef } from '../../../sim/addons/refs.ts';
 import { customObjects, isTrue, objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
+import { objectRef } from '../../../sim/diagnosis/refs.ts';
 import type { Ingress, KubeObject, Pod, Secret } from '../../../sim/k8s/api/types.ts';
 import { wallMs } from '../../../sim/kernel/kernel.ts';
 import type { Process } from '../../../sim/kernel/state.ts';

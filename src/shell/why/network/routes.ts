@@ -1,8 +1,8 @@
 /** Explains Ingresses and HTTPRoutes that lead nowhere: no controller serves them, or what they name does not exist or work. */
 
-import { latest } from '../../../sim/addons/finding.ts';
-import { objectRef } from '../../../sim/addons/refs.ts';
 import { objectsOf } from '../../../sim/cluster/observe/objects.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
+import { objectRef } from '../../../sim/diagnosis/refs.ts';
 import type { Ingress, KubeObject, Service } from '../../../sim/k8s/api/types.ts';
 import { deepest } from '../deepest.ts';
 import { type Finding, finding, type Investigation } from '../finding.ts';

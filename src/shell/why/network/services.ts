@@ -1,9 +1,9 @@
 /** Explains why a Service with Ready pods is unreachable: a wrong target port, or nodes without local endpoints. */
 
-import { latest } from '../../../sim/addons/finding.ts';
-import type { Ref } from '../../../sim/addons/refs.ts';
 import { isTrue, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import { processesRunning } from '../../../sim/cluster/observe/processes.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
+import type { Ref } from '../../../sim/diagnosis/refs.ts';
 import type { ServiceCIDR } from '../../../sim/k8s/api/kinds/network/servicecidrs.ts';
 import { formatSelector, matchesSelector, selectorOfMap } from '../../../sim/k8s/api/selector.ts';
 import type { EndpointSlice, Pod, Service } from '../../../sim/k8s/api/types.ts';

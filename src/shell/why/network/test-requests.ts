@@ -1,8 +1,8 @@
 /** Sends the requests that an administrator would try. They run in a copy of the world, so the cluster does not notice them. */
 
-import { latest } from '../../../sim/addons/finding.ts';
 import { isTrue, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
 import type { HttpRequest } from '../../../sim/k8s/api/http.ts';
 import { allKinds } from '../../../sim/k8s/api/kinds.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';

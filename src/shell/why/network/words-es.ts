@@ -1,4 +1,4 @@
-import type { Sentences } from '../../../sim/addons/finding.ts';
+import type { Sentences } from '../../../sim/diagnosis/finding.ts';
 import type { NetworkKinds } from './kinds.ts';
 import { firstThree } from './words-en.ts';
 

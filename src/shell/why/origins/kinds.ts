@@ -1,5 +1,5 @@
-import type { Finding } from '../../../sim/addons/finding.ts';
-import type { Ref } from '../../../sim/addons/refs.ts';
+import type { Finding } from '../../../sim/diagnosis/finding.ts';
+import type { Ref } from '../../../sim/diagnosis/refs.ts';
 
 export interface ChangedField {
   /** `containers.0.image` */
@@ -42,6 +42,6 @@ export interface OriginsKinds {
   changed: OnObject & { fields: readonly ChangedField[]; lines: ChangedLines | undefined };
 }
 
-declare module '../../../sim/addons/finding.ts' {
+declare module '../../../sim/diagnosis/finding.ts' {
   interface Kinds extends OriginsKinds {}
 }

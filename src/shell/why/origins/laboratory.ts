@@ -1,7 +1,7 @@
 /** Runs the experiments of one answer within its budget, and keeps their results. */
 
-import type { Findings } from '../../../sim/addons/finding.ts';
-import { areAlike } from '../../../sim/addons/refs.ts';
+import type { Findings } from '../../../sim/diagnosis/finding.ts';
+import { areAlike } from '../../../sim/diagnosis/refs.ts';
 import { lookAhead } from '../ahead/look-ahead.ts';
 import { canAfford, priceIn, priceSince, type Share } from '../budget.ts';
 import { hasLostApiServer } from '../control-plane/components.ts';

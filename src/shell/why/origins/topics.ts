@@ -1,7 +1,7 @@
 /** Compares the findings of two worlds by their kinds and subjects, because generated names, counts and times differ between them. */
 
-import type { Findings } from '../../../sim/addons/finding.ts';
-import { keyOf } from '../../../sim/addons/refs.ts';
+import type { Findings } from '../../../sim/diagnosis/finding.ts';
+import { keyOf } from '../../../sim/diagnosis/refs.ts';
 import { defined, type Finding, type Kind, problemsOf, type Stated } from '../finding.ts';
 
 /** A pod or a component that keeps failing gets a finding of another kind at each moment. */

@@ -1,6 +1,6 @@
 /** Decides by experiments whether one change is the origin of a problem, only its trigger, or neither. */
 
-import { areAlike, kindOf } from '../../../sim/addons/refs.ts';
+import { areAlike, kindOf } from '../../../sim/diagnosis/refs.ts';
 import { deepEqual } from '../../../sim/k8s/api/equal.ts';
 import { type Finding, type Investigation, proven } from '../finding.ts';
 import { objectsLike } from '../object-refs.ts';

@@ -1,4 +1,4 @@
-import type { Sentences } from '../../../sim/addons/finding.ts';
+import type { Sentences } from '../../../sim/diagnosis/finding.ts';
 import { fieldsText, linesText, type ObjectChange, shownOf } from '../print/changes.ts';
 import type { ChangedField, ChangedLines, OriginsKinds, Typed } from './kinds.ts';
 

@@ -1,4 +1,4 @@
-import type { Ref } from '../../../sim/addons/refs.ts';
+import type { Ref } from '../../../sim/diagnosis/refs.ts';
 
 /** The kinds of finding of this folder, each with its evidence. */
 export interface OverloadKinds {
@@ -12,6 +12,6 @@ export interface OverloadKinds {
   takesCores: { subject: Ref; namespace: string | undefined; node: string; cores: string };
 }
 
-declare module '../../../sim/addons/finding.ts' {
+declare module '../../../sim/diagnosis/finding.ts' {
   interface Kinds extends OverloadKinds {}
 }

@@ -1,10 +1,10 @@
 /** Requests that wait for the CPU in the pods of a workload, and what keeps them from getting more of it. */
 
-import { runsIn } from '../../../sim/addons/diagnosis.ts';
-import { componentRef } from '../../../sim/addons/refs.ts';
 import { objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { Memories } from '../../../sim/cluster/observe/processes.ts';
 import { type Way, waysOf } from '../../../sim/cluster/observe/requests/ways.ts';
+import { runsIn } from '../../../sim/diagnosis/diagnosis.ts';
+import { componentRef } from '../../../sim/diagnosis/refs.ts';
 import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
 import type { Process } from '../../../sim/kernel/state.ts';
 import { SECOND } from '../../../sim/lib/units.ts';

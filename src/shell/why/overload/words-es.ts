@@ -1,4 +1,4 @@
-import type { Sentences } from '../../../sim/addons/finding.ts';
+import type { Sentences } from '../../../sim/diagnosis/finding.ts';
 import type { OverloadKinds } from './kinds.ts';
 
 export const overloadSpanish: Sentences<OverloadKinds> = {

@@ -1,6 +1,6 @@
 /** A line of `why --json`, as docs/FORMATS.md describes it. */
 
-import type { Ref } from '../../../sim/addons/refs.ts';
+import type { Ref } from '../../../sim/diagnosis/refs.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import type { WhyLine } from './lines.ts';
 

@@ -1,6 +1,6 @@
 /** Flattens findings into the lines that the shell, the tutor and `why --json` show. */
 
-import type { Ref } from '../../../sim/addons/refs.ts';
+import type { Ref } from '../../../sim/diagnosis/refs.ts';
 import type { Finding, Investigation, Kind } from '../finding.ts';
 import { objectOf } from '../object-refs.ts';
 import { kubectl } from '../requests/places.ts';

@@ -1,6 +1,6 @@
 /** Turns a statement into a sentence. */
 
-import type { Ref } from '../../../sim/addons/refs.ts';
+import type { Ref } from '../../../sim/diagnosis/refs.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { type Finding, isRef, isStatement, type Stated, type Statement } from '../finding.ts';
 import { shorten } from './shorten.ts';

@@ -1,6 +1,6 @@
 /** The dictionaries of all statements. Only `sentence.ts` reads them. */
 
-import type { Kinds, Sentences } from '../../../sim/addons/finding.ts';
+import type { Kinds, Sentences } from '../../../sim/diagnosis/finding.ts';
 import type { Bilingual } from '../../../sim/lib/language.ts';
 import { DIAGNOSES } from '../addon-rules.ts';
 import { aheadEnglish } from '../ahead/words-en.ts';

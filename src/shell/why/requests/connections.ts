@@ -1,7 +1,7 @@
 /** Explains a call that has reached no server: a wrong address or port, a policy, or a packet that was lost. */
 
-import { machineRef } from '../../../sim/addons/refs.ts';
 import type { Way } from '../../../sim/cluster/observe/requests/ways.ts';
+import { machineRef } from '../../../sim/diagnosis/refs.ts';
 import type { KubeObject, Pod, Service } from '../../../sim/k8s/api/types.ts';
 import { deepest } from '../deepest.ts';
 import { type Finding, finding, type Investigation, remark } from '../finding.ts';

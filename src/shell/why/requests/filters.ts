@@ -1,7 +1,7 @@
 /** Explains a call that a NetworkPolicy or a firewall has stopped. */
 
-import { machineRef, type Ref } from '../../../sim/addons/refs.ts';
 import type { Way } from '../../../sim/cluster/observe/requests/ways.ts';
+import { machineRef, type Ref } from '../../../sim/diagnosis/refs.ts';
 import type { Service } from '../../../sim/k8s/api/types.ts';
 import { deepest } from '../deepest.ts';
 import { type Finding, finding, type Investigation } from '../finding.ts';

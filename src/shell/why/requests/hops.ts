@@ -1,7 +1,7 @@
 /** Tells the way of a request hop by hop, up to the first that broke, each with the command that shows it. */
 
-import { machineRef } from '../../../sim/addons/refs.ts';
 import { failedCallOf, hasFailed, type Way } from '../../../sim/cluster/observe/requests/ways.ts';
+import { machineRef } from '../../../sim/diagnosis/refs.ts';
 import { joinHostPort } from '../../../sim/lib/address.ts';
 import { statusText } from '../../../sim/lib/network/http.ts';
 import { type Finding, type Investigation, remark, type Statement } from '../finding.ts';

@@ -1,5 +1,5 @@
-import type { NoEvidence, Statement } from '../../../sim/addons/finding.ts';
-import type { Ref } from '../../../sim/addons/refs.ts';
+import type { NoEvidence, Statement } from '../../../sim/diagnosis/finding.ts';
+import type { Ref } from '../../../sim/diagnosis/refs.ts';
 import type { LostAt } from '../network/kinds.ts';
 
 /** What a caller got: a status, or else an error; neither while it waits. */
@@ -116,6 +116,6 @@ export interface RequestsKinds {
   sourceIsNode: { subject: Ref; node: Ref };
 }
 
-declare module '../../../sim/addons/finding.ts' {
+declare module '../../../sim/diagnosis/finding.ts' {
   interface Kinds extends RequestsKinds {}
 }

@@ -1,8 +1,8 @@
 /** Explains a login that a database has refused, by comparing what the client sent with the settings of the server. */
 
-import { latest } from '../../../sim/addons/finding.ts';
 import { connectionsTo } from '../../../sim/cluster/observe/databases.ts';
 import type { Asked, Place, Way } from '../../../sim/cluster/observe/requests/ways.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
 import type { KernelState } from '../../../sim/kernel/state.ts';
 import { type Finding, finding, type Investigation, type Statement } from '../finding.ts';
 import { lastChangesToPodData, lastChangeToOwner } from '../workloads/owners.ts';

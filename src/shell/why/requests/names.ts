@@ -1,7 +1,7 @@
 /** Explains a call whose name has no address. */
 
-import { machineRef } from '../../../sim/addons/refs.ts';
 import type { Way } from '../../../sim/cluster/observe/requests/ways.ts';
+import { machineRef } from '../../../sim/diagnosis/refs.ts';
 import type { Ingress, Service } from '../../../sim/k8s/api/types.ts';
 import { deepest } from '../deepest.ts';
 import { listOf, nearestFirst } from '../evidence/facts.ts';

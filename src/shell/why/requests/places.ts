@@ -1,8 +1,8 @@
 /** Finds the objects behind the processes and addresses of a way, and the commands that show them. */
 
-import { componentRef, machineRef, type ObjectRef, objectRef, type Ref } from '../../../sim/addons/refs.ts';
 import { customObjects, objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import type { Asked, Place, Way } from '../../../sim/cluster/observe/requests/ways.ts';
+import { componentRef, machineRef, type ObjectRef, objectRef, type Ref } from '../../../sim/diagnosis/refs.ts';
 import type { Ingress, KubeObject, Pod, Service } from '../../../sim/k8s/api/types.ts';
 import { joinHostPort, splitHostPort } from '../../../sim/lib/address.ts';
 import { type Finding, type Investigation, nameOf, nodeOfMachine } from '../finding.ts';

@@ -1,8 +1,8 @@
 /** The questions about requests: one that the user names, the last that the user saw fail, and those that programs make. */
 
-import { machineRef, type Ref } from '../../../sim/addons/refs.ts';
 import { isTrue } from '../../../sim/cluster/observe/objects.ts';
 import { isBroken, type Way, waysOf } from '../../../sim/cluster/observe/requests/ways.ts';
+import { machineRef, type Ref } from '../../../sim/diagnosis/refs.ts';
 import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
 import { isDnsQuestion } from '../../../sim/lib/network/dns.ts';
 import { hostsEntry, searchNames } from '../../../sim/lib/network/resolver.ts';

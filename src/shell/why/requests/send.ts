@@ -1,9 +1,9 @@
 /** Sends a request in a copy of the world, and reads its way from the record there. */
 
-import { runsIn } from '../../../sim/addons/diagnosis.ts';
-import { areAlike, type Ref } from '../../../sim/addons/refs.ts';
 import { failedCallOf, isBroken, type Way, wayOf } from '../../../sim/cluster/observe/requests/ways.ts';
 import type { KernelState, World } from '../../../sim/cluster/world.ts';
+import { runsIn } from '../../../sim/diagnosis/diagnosis.ts';
+import { areAlike, type Ref } from '../../../sim/diagnosis/refs.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import { joinHostPort } from '../../../sim/lib/address.ts';
 import type { AppResponse } from '../../../sim/lib/network/http.ts';

@@ -1,7 +1,7 @@
 /** Finds the variable, file or argument from which a container has a value. */
 
-import { latest } from '../../../sim/addons/finding.ts';
 import type { Place, Way } from '../../../sim/cluster/observe/requests/ways.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
 import type { Container, Pod } from '../../../sim/k8s/api/types.ts';
 import { whyOldSettings } from '../beliefs/settings.ts';
 import { type Finding, type Investigation, processOfContainer } from '../finding.ts';

@@ -1,7 +1,7 @@
 /** Explains calls from the laptop to addresses that work only in the cluster, and names one that works from outside. */
 
-import { machineRef } from '../../../sim/addons/refs.ts';
 import { isTrue } from '../../../sim/cluster/observe/objects.ts';
+import { machineRef } from '../../../sim/diagnosis/refs.ts';
 import type { Pod, Service } from '../../../sim/k8s/api/types.ts';
 import { joinHostPort } from '../../../sim/lib/address.ts';
 import { type Finding, finding, type Investigation, machineOfNode, remark } from '../finding.ts';

@@ -1,8 +1,8 @@
 /** Runs one trial in a copy of the world, and judges whether the edit has cured the fault. */
 
-import { keyOf, refersTo } from '../../../sim/addons/refs.ts';
 import { isTrue } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';
+import { keyOf, refersTo } from '../../../sim/diagnosis/refs.ts';
 import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
 import { integer, text } from '../../../sim/lib/fields.ts';
 import { parseTime } from '../../../sim/lib/time/time.ts';

@@ -1,5 +1,5 @@
-import type { NoEvidence, Statement } from '../../../sim/addons/finding.ts';
-import type { Ref } from '../../../sim/addons/refs.ts';
+import type { NoEvidence, Statement } from '../../../sim/diagnosis/finding.ts';
+import type { Ref } from '../../../sim/diagnosis/refs.ts';
 
 /** The kinds of finding of this folder, each with its evidence. */
 export interface TrialsKinds {
@@ -21,6 +21,6 @@ export interface TrialsKinds {
   noCure: { count: number };
 }
 
-declare module '../../../sim/addons/finding.ts' {
+declare module '../../../sim/diagnosis/finding.ts' {
   interface Kinds extends TrialsKinds {}
 }

@@ -1,6 +1,6 @@
 /** Finds the user's objects that a fault is about, and those that they refer to or that refer to them. */
 
-import { accountOf } from '../../../sim/addons/diagnosis.ts';
+import { accountOf } from '../../../sim/diagnosis/diagnosis.ts';
 import { matchesSelector, selectorOfMap } from '../../../sim/k8s/api/selector.ts';
 import type { KubeObject, Pod, Service } from '../../../sim/k8s/api/types.ts';
 import { text } from '../../../sim/lib/fields.ts';

@@ -3,8 +3,8 @@
  * cures is reported.
  */
 
-import { kindOf, refersTo } from '../../../sim/addons/refs.ts';
 import { isOver } from '../../../sim/cluster/observe/objects.ts';
+import { kindOf, refersTo } from '../../../sim/diagnosis/refs.ts';
 import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
 import { canAfford } from '../budget.ts';
 import { cluesOf, showsAny } from '../evidence/clues.ts';

@@ -1,4 +1,4 @@
-import type { Sentences } from '../../../sim/addons/finding.ts';
+import type { Sentences } from '../../../sim/diagnosis/finding.ts';
 import { shorten } from '../print/shorten.ts';
 import type { TrialsKinds } from './kinds.ts';
 

@@ -1,8 +1,8 @@
 /** Explains PodDisruptionBudgets that block a drain. */
 
-import { latest } from '../../../sim/addons/finding.ts';
-import { machineRef } from '../../../sim/addons/refs.ts';
 import { isOver, objectsOf } from '../../../sim/cluster/observe/objects.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
+import { machineRef } from '../../../sim/diagnosis/refs.ts';
 import { formatSelector, matchesSelector, selectorOf } from '../../../sim/k8s/api/selector.ts';
 import type { KubeObject, LabelSelector, Node, Pod } from '../../../sim/k8s/api/types.ts';
 import { distinct, type Finding, finding, type Investigation } from '../finding.ts';

@@ -1,9 +1,9 @@
 /** Finds pods that wait for each other, or for themselves: each needs an address that works only once the next one is ready. */
 
-import { latest } from '../../../sim/addons/finding.ts';
-import { objectRef, type Ref } from '../../../sim/addons/refs.ts';
 import { isOver, isTrue } from '../../../sim/cluster/observe/objects.ts';
 import type { Way } from '../../../sim/cluster/observe/requests/ways.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
+import { objectRef, type Ref } from '../../../sim/diagnosis/refs.ts';
 import { matchesSelector, selectorOfMap } from '../../../sim/k8s/api/selector.ts';
 import type { Pod, Service, StatefulSet } from '../../../sim/k8s/api/types.ts';
 import { type Finding, finding, type Investigation, remark, type Statement } from '../finding.ts';

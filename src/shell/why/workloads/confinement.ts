@@ -1,10 +1,10 @@
 /** Explains refusals of the kernel and of containerd: dropped capabilities, and profiles that a node lacks. */
 
-import { latest } from '../../../sim/addons/finding.ts';
-import { machineRef } from '../../../sim/addons/refs.ts';
 import type { Mistake } from '../../../sim/cluster/observe/unready/cause.ts';
 import { refusalMistake } from '../../../sim/cluster/observe/unready/security.ts';
 import { containersOf } from '../../../sim/cluster/observe/unready/surroundings.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
+import { machineRef } from '../../../sim/diagnosis/refs.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import { LOADED, loadedProfiles } from '../../../sim/linux/container/app-armor.ts';
 import { type Finding, finding, type Investigation, machineOfNode } from '../finding.ts';

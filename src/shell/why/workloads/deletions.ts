@@ -1,7 +1,7 @@
 /** Explains objects and namespaces that stay in Terminating. */
 
-import { objectRef } from '../../../sim/addons/refs.ts';
 import { customObjects, objectsOf } from '../../../sim/cluster/observe/objects.ts';
+import { objectRef } from '../../../sim/diagnosis/refs.ts';
 import { allKinds } from '../../../sim/k8s/api/kinds.ts';
 import type { KubeObject, Namespace, Pod } from '../../../sim/k8s/api/types.ts';
 import { whyNoInstance } from '../control-plane/components.ts';

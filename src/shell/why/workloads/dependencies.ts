@@ -1,8 +1,8 @@
 /** Explains a pod that fails because of something it needs: a Service, the API server's token, its first probe, or an image that is still being pulled. */
 
-import { machineRef } from '../../../sim/addons/refs.ts';
 import { objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import { workerOfPod } from '../../../sim/cluster/observe/processes.ts';
+import { machineRef } from '../../../sim/diagnosis/refs.ts';
 import { matchesSelector, selectorOfMap } from '../../../sim/k8s/api/selector.ts';
 import type { Pod, Service } from '../../../sim/k8s/api/types.ts';
 import { SECOND } from '../../../sim/lib/units.ts';

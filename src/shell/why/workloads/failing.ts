@@ -1,8 +1,8 @@
 /** Explains containers that have started, but exit, fail their probes, or never end. */
 
-import type { Findings } from '../../../sim/addons/finding.ts';
-import { refersTo } from '../../../sim/addons/refs.ts';
 import type { EndCause } from '../../../sim/cluster/observe/unready/cause.ts';
+import type { Findings } from '../../../sim/diagnosis/finding.ts';
+import { refersTo } from '../../../sim/diagnosis/refs.ts';
 import { matchesSelector, selectorOfMap } from '../../../sim/k8s/api/selector.ts';
 import type { Pod, Service } from '../../../sim/k8s/api/types.ts';
 import { askAddons } from '../addon-rules.ts';

@@ -1,5 +1,5 @@
-import type { Finding } from '../../../sim/addons/finding.ts';
-import type { Ref } from '../../../sim/addons/refs.ts';
+import type { Finding } from '../../../sim/diagnosis/finding.ts';
+import type { Ref } from '../../../sim/diagnosis/refs.ts';
 import type { LostAt, Tunnel } from '../network/kinds.ts';
 
 /** The kinds of finding of this folder, each with its evidence. */
@@ -86,6 +86,6 @@ export interface WorkloadsKinds {
   closedDomain: { subject: Ref; key: string };
 }
 
-declare module '../../../sim/addons/finding.ts' {
+declare module '../../../sim/diagnosis/finding.ts' {
   interface Kinds extends WorkloadsKinds {}
 }

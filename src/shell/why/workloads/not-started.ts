@@ -1,7 +1,7 @@
 /** Explains a pod that has a node, but whose containers the kubelet cannot create. */
 
-import { latest } from '../../../sim/addons/finding.ts';
 import type { UnreadyCause } from '../../../sim/cluster/observe/unready/cause.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import { POD_NETWORKS } from '../addon-rules.ts';
 import { whySwitchedOff } from '../control-plane/controllers.ts';

@@ -3,7 +3,7 @@
  * if its error shows their trace.
  */
 
-import { latest } from '../../../sim/addons/finding.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import { defined, type Finding, finding, type Investigation, problemsOf, proven, remark } from '../finding.ts';
 import { refTo } from '../object-refs.ts';

@@ -1,7 +1,7 @@
 /** Finds selectors that also match pods for which they were probably not meant. */
 
-import { latest } from '../../../sim/addons/finding.ts';
 import { isOver, objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
 import { formatLabelSelector, formatSelector, matchesSelector, selectorOf } from '../../../sim/k8s/api/selector.ts';
 import type { KubeObject, LabelSelector, Pod } from '../../../sim/k8s/api/types.ts';
 import { text } from '../../../sim/lib/fields.ts';

@@ -1,7 +1,7 @@
 /** Finds the inputs on an object, on its owners and on what a pod reads, and the events about it. */
 
-import { latest } from '../../../sim/addons/finding.ts';
 import { objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
 import type { CustomResourceDefinition } from '../../../sim/k8s/api/kinds/cluster/customresourcedefinitions.ts';
 import { findKind } from '../../../sim/k8s/api/kinds.ts';
 import type { KubeEvent, KubeObject, Pod } from '../../../sim/k8s/api/types.ts';

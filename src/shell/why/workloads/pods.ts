@@ -1,11 +1,11 @@
 /** Explains why a pod does not run or is not Ready. */
 
-import { objectRef, type Ref } from '../../../sim/addons/refs.ts';
 import { podStatusText } from '../../../sim/cluster/observe/milestones.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import type { EndCause } from '../../../sim/cluster/observe/unready/cause.ts';
 import { surroundingsOf } from '../../../sim/cluster/observe/unready/surroundings.ts';
 import { unreadyCause } from '../../../sim/cluster/observe/unready/unready.ts';
+import { objectRef, type Ref } from '../../../sim/diagnosis/refs.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import { whyComponent, whyNode } from '../control-plane/components.ts';
 import { type Finding, finding, type Investigation, machineOfNode, once } from '../finding.ts';

@@ -1,8 +1,8 @@
 /** Sends test packets along the connections that a cluster needs. They travel through copies of the machines' networks, and leave no trace. */
 
-import { latest } from '../../../sim/addons/finding.ts';
-import { machineRef, type Ref } from '../../../sim/addons/refs.ts';
 import { isTrue, objectsOf } from '../../../sim/cluster/observe/objects.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
+import { machineRef, type Ref } from '../../../sim/diagnosis/refs.ts';
 import type { Node, Pod, Service } from '../../../sim/k8s/api/types.ts';
 import { randomStream } from '../../../sim/kernel/random.ts';
 import { addressAt, isIpv6, parseCidr } from '../../../sim/lib/address.ts';

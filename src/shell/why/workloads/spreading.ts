@@ -1,7 +1,7 @@
 /** Explains a pod that a topology spread constraint keeps Pending. */
 
-import { machineRef } from '../../../sim/addons/refs.ts';
 import { objectsOf } from '../../../sim/cluster/observe/objects.ts';
+import { machineRef } from '../../../sim/diagnosis/refs.ts';
 import { matchesRequiredNodeAffinity } from '../../../sim/k8s/api/pods/node-selector.ts';
 import { firstUntoleratedTaint } from '../../../sim/k8s/api/pods/tolerations.ts';
 import type { Node, Pod } from '../../../sim/k8s/api/types.ts';

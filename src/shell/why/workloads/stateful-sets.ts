@@ -1,7 +1,7 @@
 /** Explains what only StatefulSets suffer from: a rollout that waits for a broken pod, and a missing headless Service. */
 
-import { refersTo } from '../../../sim/addons/refs.ts';
 import { isTrue, objectsOf } from '../../../sim/cluster/observe/objects.ts';
+import { refersTo } from '../../../sim/diagnosis/refs.ts';
 import { matchesSelector, selectorOfMap } from '../../../sim/k8s/api/selector.ts';
 import type { Pod, Service, StatefulSet } from '../../../sim/k8s/api/types.ts';
 import { wallMs } from '../../../sim/kernel/kernel.ts';

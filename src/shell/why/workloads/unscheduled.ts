@@ -1,13 +1,13 @@
 /** Explains a pod that has no node. */
 
-import { runsIn } from '../../../sim/addons/diagnosis.ts';
-import { latest } from '../../../sim/addons/finding.ts';
-import type { Ref } from '../../../sim/addons/refs.ts';
 import { objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import { type Memories, processesRunning } from '../../../sim/cluster/observe/processes.ts';
 import type { DecisionRecord } from '../../../sim/cluster/observe/scheduler.ts';
 import { surroundingsOf } from '../../../sim/cluster/observe/unready/surroundings.ts';
 import { unreadyCause } from '../../../sim/cluster/observe/unready/unready.ts';
+import { runsIn } from '../../../sim/diagnosis/diagnosis.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
+import type { Ref } from '../../../sim/diagnosis/refs.ts';
 import { matchesRequiredNodeAffinity } from '../../../sim/k8s/api/pods/node-selector.ts';
 import type { Node, Pod } from '../../../sim/k8s/api/types.ts';
 import { askAddons } from '../addon-rules.ts';

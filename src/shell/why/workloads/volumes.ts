@@ -1,7 +1,7 @@
 /** Explains pods that wait for a volume: it is attached elsewhere, or its storage driver does not run on the node. */
 
-import { latest } from '../../../sim/addons/finding.ts';
 import { isTrue, objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import { whyNode } from '../control-plane/components.ts';
 import { type Finding, finding, type Investigation } from '../finding.ts';

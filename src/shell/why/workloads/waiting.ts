@@ -1,7 +1,8 @@
 /** Explains components that run, but wait for something before they work: a certificate, or the Lease of the leader. */
-import { componentRef, machineRef, type Ref } from '../../../sim/addons/refs.ts';
+
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import { memoryOf, runs } from '../../../sim/cluster/observe/processes.ts';
+import { componentRef, machineRef, type Ref } from '../../../sim/diagnosis/refs.ts';
 import type { Lease, Pod } from '../../../sim/k8s/api/types.ts';
 import type { Process } from '../../../sim/kernel/state.ts';
 import { has } from '../../../sim/lib/fields.ts';

@@ -1,4 +1,4 @@
-import type { Sentences } from '../../../sim/addons/finding.ts';
+import type { Sentences } from '../../../sim/diagnosis/finding.ts';
 import { counted } from '../../../sim/lib/language.ts';
 import type { WorkloadsKinds } from './kinds.ts';
 

@@ -1,8 +1,8 @@
 /** Explains why a workload lacks pods, and why a Service is unreachable. */
 
-import { latest } from '../../../sim/addons/finding.ts';
-import { objectRef } from '../../../sim/addons/refs.ts';
 import { isTrue, objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
+import { latest } from '../../../sim/diagnosis/finding.ts';
+import { objectRef } from '../../../sim/diagnosis/refs.ts';
 import { formatSelector, matchesSelector, selectorOf, selectorOfMap } from '../../../sim/k8s/api/selector.ts';
 import type { EndpointSlice, KubeObject, LabelSelector, Pod, Service } from '../../../sim/k8s/api/types.ts';
 import { integer } from '../../../sim/lib/fields.ts';

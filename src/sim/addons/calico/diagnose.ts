@@ -1,7 +1,7 @@
 /** Explains why Calico is not installed or not ready. */
 
-import type { Diagnosis, DiagnosisContext } from '../diagnosis.ts';
-import { type Finding, finding, latest } from '../finding.ts';
+import type { Diagnosis, DiagnosisContext } from '../../diagnosis/diagnosis.ts';
+import { type Finding, finding, latest } from '../../diagnosis/finding.ts';
 import { english } from './words-en.ts';
 import { spanish } from './words-es.ts';
 

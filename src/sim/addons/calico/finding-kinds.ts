@@ -3,6 +3,6 @@ export interface CalicoKinds {
   operatorWaits: { error: string };
 }
 
-declare module '../finding.ts' {
+declare module '../../diagnosis/finding.ts' {
   interface Kinds extends CalicoKinds {}
 }

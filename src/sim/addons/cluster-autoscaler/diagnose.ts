@@ -1,8 +1,8 @@
 /** Explains why the autoscaler adds no machine for a pod that waits. */
 
+import type { Diagnosis, DiagnosisContext } from '../../diagnosis/diagnosis.ts';
+import { type Finding, finding } from '../../diagnosis/finding.ts';
 import type { Pod } from '../../k8s/api/types.ts';
-import type { Diagnosis, DiagnosisContext } from '../diagnosis.ts';
-import { type Finding, finding } from '../finding.ts';
 import type { ClusterAutoscaler } from './memory.ts';
 import { english } from './words-en.ts';
 import { spanish } from './words-es.ts';

@@ -1,8 +1,8 @@
 /** Follows a failed query through the Corefile that a server has loaded, and names the plugin at which it ends. */
 
-import type { DiagnosisContext, FailedQuery } from '../diagnosis.ts';
-import { type Finding, finding, type Statement } from '../finding.ts';
-import { objectRef } from '../refs.ts';
+import type { DiagnosisContext, FailedQuery } from '../../diagnosis/diagnosis.ts';
+import { type Finding, finding, type Statement } from '../../diagnosis/finding.ts';
+import { objectRef } from '../../diagnosis/refs.ts';
 import { type CoreDns, viewOf } from './coredns.machine.ts';
 import { blockFor, configsOf, isInAnyZone } from './corefile.ts';
 import { hostsAnswer } from './hosts.ts';

@@ -1,10 +1,10 @@
 /** Explains names that CoreDNS does not resolve although it runs. */
 
+import type { Diagnosis, DiagnosisContext } from '../../diagnosis/diagnosis.ts';
+import { type Finding, finding, latest } from '../../diagnosis/finding.ts';
+import { machineRef } from '../../diagnosis/refs.ts';
 import { isIpv4 } from '../../lib/network/resolver.ts';
 import { subnetOf } from '../../linux/network/host.ts';
-import type { Diagnosis, DiagnosisContext } from '../diagnosis.ts';
-import { type Finding, finding, latest } from '../finding.ts';
-import { machineRef } from '../refs.ts';
 import type { CoreDns } from './coredns.machine.ts';
 import { blockFor, isInZone } from './corefile.ts';
 import { COREFILE, whyNotResolved } from './diagnose-query.ts';

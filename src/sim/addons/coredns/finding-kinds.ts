@@ -1,4 +1,4 @@
-import type { Ref } from '../refs.ts';
+import type { Ref } from '../../diagnosis/refs.ts';
 
 /** The kinds of finding of this add-on, each with its evidence. */
 export interface CorednsKinds {
@@ -12,6 +12,6 @@ export interface CorednsKinds {
   nameRewritten: { subject: Ref; name: string; to: string };
 }
 
-declare module '../finding.ts' {
+declare module '../../diagnosis/finding.ts' {
   interface Kinds extends CorednsKinds {}
 }

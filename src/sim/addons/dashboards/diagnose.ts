@@ -1,9 +1,9 @@
 /** Finds dashboards that let everybody act with the rights of their own ServiceAccount. */
 
+import { accountOf, type Diagnosis, type DiagnosisContext, runsIn } from '../../diagnosis/diagnosis.ts';
+import { type Finding, finding } from '../../diagnosis/finding.ts';
 import type { KubeObject, Pod } from '../../k8s/api/types.ts';
 import type { Process } from '../../kernel/state.ts';
-import { accountOf, type Diagnosis, type DiagnosisContext, runsIn } from '../diagnosis.ts';
-import { type Finding, finding } from '../finding.ts';
 import type { Dashboard } from './dashboard.machine.ts';
 import { PRODUCTS } from './products.ts';
 import { english } from './words-en.ts';

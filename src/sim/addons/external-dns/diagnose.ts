@@ -1,9 +1,9 @@
 /** Explains a name that a Service asks for and does not get. */
 
+import type { Diagnosis, DiagnosisContext } from '../../diagnosis/diagnosis.ts';
+import { type Finding, finding } from '../../diagnosis/finding.ts';
 import { CLOUD_FILE, readCloud } from '../../k8s/api/protocols/cloud.ts';
 import type { Service } from '../../k8s/api/types.ts';
-import type { Diagnosis, DiagnosisContext } from '../diagnosis.ts';
-import { type Finding, finding } from '../finding.ts';
 import { readOptions } from './options.ts';
 import { isBelow } from './plan.ts';
 import { english } from './words-en.ts';

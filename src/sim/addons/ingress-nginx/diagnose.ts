@@ -1,9 +1,9 @@
 /** Explains requests that ingress-nginx refuses or cannot pass on. */
 
+import type { Diagnosis, DiagnosisContext, ProcessWith } from '../../diagnosis/diagnosis.ts';
+import { type Finding, finding, latest } from '../../diagnosis/finding.ts';
+import { objectRef } from '../../diagnosis/refs.ts';
 import type { Ingress, KubeObject } from '../../k8s/api/types.ts';
-import type { Diagnosis, DiagnosisContext, ProcessWith } from '../diagnosis.ts';
-import { type Finding, finding, latest } from '../finding.ts';
-import { objectRef } from '../refs.ts';
 import type { IngressNginx } from './controller.machine.ts';
 import { ingressClassOf } from './ingress-class.ts';
 import { english } from './words-en.ts';

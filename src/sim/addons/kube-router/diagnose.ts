@@ -1,4 +1,4 @@
-import type { Diagnosis } from '../diagnosis.ts';
+import type { Diagnosis } from '../../diagnosis/diagnosis.ts';
 
 export const kubeRouterDiagnosis: Diagnosis = {
   podNetwork: {

@@ -1,12 +1,12 @@
 /** Explains load balancers that have no address, or one at which no node answers. */
 
+import type { Diagnosis, DiagnosisContext } from '../../diagnosis/diagnosis.ts';
+import { type Finding, finding, latest } from '../../diagnosis/finding.ts';
 import { CLOUD_FILE } from '../../k8s/api/protocols/cloud.ts';
 import type { Node, Service } from '../../k8s/api/types.ts';
 import { networkOf } from '../../linux/network/connection-routing.ts';
 import { DEFAULT_ROUTE } from '../../linux/network/host.ts';
 import { findRoute } from '../../linux/network/routes.ts';
-import type { Diagnosis, DiagnosisContext } from '../diagnosis.ts';
-import { type Finding, finding, latest } from '../finding.ts';
 import { isAdvertised, type Speaker } from './speaker.machine.ts';
 import { english } from './words-en.ts';
 import { spanish } from './words-es.ts';

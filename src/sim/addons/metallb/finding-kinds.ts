@@ -1,5 +1,5 @@
-import type { NoEvidence } from '../finding.ts';
-import type { Ref } from '../refs.ts';
+import type { NoEvidence } from '../../diagnosis/finding.ts';
+import type { Ref } from '../../diagnosis/refs.ts';
 
 /** The kinds of finding of this add-on, each with its evidence. */
 export interface MetallbKinds {
@@ -13,6 +13,6 @@ export interface MetallbKinds {
   noSpeaker: NoEvidence;
 }
 
-declare module '../finding.ts' {
+declare module '../../diagnosis/finding.ts' {
   interface Kinds extends MetallbKinds {}
 }

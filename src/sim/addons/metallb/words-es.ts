@@ -1,4 +1,4 @@
-import type { Sentences } from '../finding.ts';
+import type { Sentences } from '../../diagnosis/finding.ts';
 import type { MetallbKinds } from './finding-kinds.ts';
 
 export const spanish: Sentences<MetallbKinds> = {

@@ -1,9 +1,9 @@
 /** Explains ServiceMonitors and PodMonitors from which no Prometheus gets targets. */
 
+import type { Diagnosis, DiagnosisContext } from '../../diagnosis/diagnosis.ts';
+import { type Finding, finding, latest } from '../../diagnosis/finding.ts';
 import { formatLabelSelector, matchesSelector, selectorOf } from '../../k8s/api/selector.ts';
 import type { KubeObject, Pod, Service } from '../../k8s/api/types.ts';
-import type { Diagnosis, DiagnosisContext } from '../diagnosis.ts';
-import { type Finding, finding, latest } from '../finding.ts';
 import type { Monitor, PrometheusObject } from './objects.ts';
 import { selected } from './selection.ts';
 import { english } from './words-en.ts';

@@ -1,4 +1,4 @@
-import type { Ref } from '../refs.ts';
+import type { Ref } from '../../diagnosis/refs.ts';
 
 /** The kinds of finding of this add-on, each with its evidence. */
 export interface PrometheusOperatorKinds {
@@ -7,6 +7,6 @@ export interface PrometheusOperatorKinds {
   monitorWithoutPort: { subject: Ref; objectKind: string; port: string };
 }
 
-declare module '../finding.ts' {
+declare module '../../diagnosis/finding.ts' {
   interface Kinds extends PrometheusOperatorKinds {}
 }

@@ -1,8 +1,8 @@
 /** Explains what Prometheus lacks: new settings, or metrics from its targets. */
 
+import { type Diagnosis, type DiagnosisContext, runsIn } from '../../diagnosis/diagnosis.ts';
+import { type Finding, finding, latest } from '../../diagnosis/finding.ts';
 import type { Pod } from '../../k8s/api/types.ts';
-import { type Diagnosis, type DiagnosisContext, runsIn } from '../diagnosis.ts';
-import { type Finding, finding, latest } from '../finding.ts';
 import type { Prometheus } from './memory.ts';
 import { urlOf } from './scrape/targets.ts';
 import { english } from './words-en.ts';

@@ -1,4 +1,4 @@
-import type { Ref } from '../refs.ts';
+import type { Ref } from '../../diagnosis/refs.ts';
 
 /** The kinds of finding of this add-on, each with its evidence. */
 export interface PrometheusKinds {
@@ -6,6 +6,6 @@ export interface PrometheusKinds {
   noMetrics: { subject: Ref; url: string; error: string };
 }
 
-declare module '../finding.ts' {
+declare module '../../diagnosis/finding.ts' {
   interface Kinds extends PrometheusKinds {}
 }

@@ -1,9 +1,9 @@
 /** Explains Ingresses whose TLS Traefik does not serve, and IngressRoutes that name something missing. */
 
+import type { Diagnosis, DiagnosisContext, ProcessWith } from '../../diagnosis/diagnosis.ts';
+import { type Finding, finding } from '../../diagnosis/finding.ts';
+import { objectRef } from '../../diagnosis/refs.ts';
 import type { Ingress, KubeObject, Service } from '../../k8s/api/types.ts';
-import type { Diagnosis, DiagnosisContext, ProcessWith } from '../diagnosis.ts';
-import { type Finding, finding } from '../finding.ts';
-import { objectRef } from '../refs.ts';
 import { isOwnIngress } from './ingress-routers.ts';
 import type { Traefik } from './traefik.machine.ts';
 import { english } from './words-en.ts';
