@@ -17,7 +17,7 @@ const PAGE = [
 ];
 const CLUSTER = ['sim/cluster/world.ts'];
 const LIBRARY = ['host/library/create-cluster.lazy.ts'];
-const SHELL = ['shell/laptop/shell.lazy.ts'];
+const SHELL = ['shell/laptop/prompt/shell.lazy.ts'];
 const TUTOR = [
   'ui/tutor/app/set-up.ts',
   'ui/ink/terminal-app.ts',

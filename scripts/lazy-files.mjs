@@ -10,7 +10,7 @@ const LOADED_FIRST = [
   'sim.k8s.kubectl.grammar.js',
   'sim.apps.apps.js',
   'sim.addons.addons.js',
-  'shell.laptop.shell.js',
+  'shell.laptop.prompt.shell.js',
 ];
 
 /**

@@ -4,7 +4,7 @@ import type { Question, WrittenLesson, WrittenText } from '../../src/lessons/for
 import { emptyWorld } from '../../src/lessons/format/task/task.ts';
 import { Run } from '../../src/lessons/run/run.ts';
 import type { SavedRun } from '../../src/lessons/run/run-state.ts';
-import { laptopPlace } from '../../src/shell/laptop/place.ts';
+import { laptopPlace } from '../../src/shell/laptop/terminals/place.ts';
 import { SECOND } from '../../src/sim/lib/units.ts';
 import { plainWorld } from '../support/plain-world.ts';
 import { goalOf, question, type TinyStep, tinyLesson } from './tiny-lesson.ts';

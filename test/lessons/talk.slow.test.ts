@@ -12,7 +12,7 @@ import { checkGoal } from '../../src/lessons/goals/goal-check.ts';
 import { check } from '../../src/lessons/goals/goals.ts';
 import { demonstrate, demonstrationOf } from '../../src/lessons/run/script/demonstration.ts';
 import { prepare } from '../../src/lessons/start/prepare.ts';
-import { accountsIn } from '../../src/shell/laptop/accounts/words.ts';
+import { accountsIn } from '../../src/shell/laptop/text/accounts/words.ts';
 import type { World } from '../../src/sim/cluster/world.ts';
 import { LANGUAGES } from '../../src/sim/lib/language.ts';
 import type { SchemaError } from '../../src/sim/lib/schema/yaml-position.ts';

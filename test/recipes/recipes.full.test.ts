@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, syml
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, relative } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { quote } from '../../src/shell/laptop/bash-text.ts';
+import { quote } from '../../src/shell/laptop/text/bash-text.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 const copy = mkdtempSync(join(tmpdir(), 'k8sd-recipes-'));
@@ -181,10 +181,10 @@ const recipes: readonly Recipe[] = [
   {
     file: 'src/shell/laptop/commands/shout.ts',
     exports: 'shout',
-    list: 'src/shell/laptop/commands.ts',
+    list: 'src/shell/laptop/commands/commands.ts',
     after: '  kubectl,',
     text: `
-      import type { ShellCommand } from '../command.ts';
+      import type { ShellCommand } from '../context/command.ts';
       export const shout: ShellCommand = {
         name: 'shout',
         run(args, io) { io.stdout(args.join(' ').toUpperCase() + '\\n'); return 0; },

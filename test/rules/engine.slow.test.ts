@@ -14,7 +14,7 @@ const EXCEPTIONS: Readonly<Record<string, RegExp>> = {
   // The errors are acorn's own.
   'src/sim/apps/shared/javascript/parse.ts': /^catch /,
   // The report of a bug of ours needs the engine's details.
-  'src/shell/laptop/shell.ts': /^catch .*this is our bug/s,
+  'src/shell/laptop/prompt/shell.ts': /^catch .*this is our bug/s,
   // The name of a month in the tutor's own text.
   'src/shell/why/then-and-now.ts': /^Intl\./,
 };

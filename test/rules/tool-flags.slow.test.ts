@@ -1,6 +1,6 @@
 /** Every flag of a tool has an effect, is harmless by its nature, is ignored with a notice, or says that it is not simulated. */
 import { afterAll, describe, expect, test } from 'vitest';
-import { quote } from '../../src/shell/laptop/bash-text.ts';
+import { quote } from '../../src/shell/laptop/text/bash-text.ts';
 import { entriesOf } from '../../src/sim/lib/flags/support.ts';
 import { IGNORED_OPTIONS } from '../../src/sim/sh/tools/ignored-options.ts';
 import { openLaptop, say } from '../shell/laptop/transcript.ts';

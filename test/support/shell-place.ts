@@ -1,5 +1,5 @@
 /** Lets a test name a shell's place by the prompt that a learner would see there. */
-import type { ShellPlace } from '../../src/shell/laptop/place.ts';
+import type { ShellPlace } from '../../src/shell/laptop/terminals/place.ts';
 
 /** The machines are the laptop, `cp-N` and `node-N`; any other host is a pod. */
 export function placeAt(prompt: string): ShellPlace {

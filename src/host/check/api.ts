@@ -1,8 +1,8 @@
 /** Sends objects to the API server of a simulated cluster, as its administrator, and returns what it answers. */
 
-import { connectToApi } from '../../shell/laptop/api-connection.ts';
-import { createGateway } from '../../shell/laptop/gateway.ts';
-import { asTask, perform } from '../../shell/laptop/perform.ts';
+import { createGateway } from '../../shell/laptop/gateway/gateway.ts';
+import { asTask, perform } from '../../shell/laptop/gateway/perform.ts';
+import { connectToApi } from '../../shell/laptop/network/api-connection.ts';
 import { RETIRED_APIS } from '../../shell/why/retired/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { withoutResourceVersion } from '../../sim/k8s/kubectl/change/changes.ts';

@@ -1,6 +1,6 @@
 /** Prints the report of `check` for people, and as JUnit XML for CI systems. */
 
-import { cleanText } from '../../shell/laptop/clean-text.ts';
+import { cleanText } from '../../shell/laptop/text/clean-text.ts';
 import { counted } from '../../sim/lib/language.ts';
 import type { Refusal, Report, Result } from './verdict.ts';
 

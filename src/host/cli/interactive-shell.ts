@@ -3,10 +3,10 @@
 import { createInterface, type Interface } from 'node:readline';
 import { enter } from '../../lessons/start/prepare.ts';
 import type { Edit } from '../../platform/edit.ts';
-import { cleanText, type Write } from '../../shell/laptop/clean-text.ts';
-import type { Gateway, Pace } from '../../shell/laptop/gateway.ts';
-import { isOutermost } from '../../shell/laptop/place.ts';
-import type { Shell, ShellOptions } from '../../shell/laptop/shell.ts';
+import type { Gateway, Pace } from '../../shell/laptop/gateway/gateway.ts';
+import type { Shell, ShellOptions } from '../../shell/laptop/prompt/shell.ts';
+import { isOutermost } from '../../shell/laptop/terminals/place.ts';
+import { cleanText, type Write } from '../../shell/laptop/text/clean-text.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { textFor } from '../../ui/tutor/app/text/text.ts';
 import { Editors } from '../../ui/tutor/prompt/text-editor/editors.ts';

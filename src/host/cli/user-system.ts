@@ -1,5 +1,5 @@
 /** What differs between the user's operating systems: where the language comes from, and how a shell sets a variable. */
-import { quote } from '../../shell/laptop/bash-text.ts';
+import { quote } from '../../shell/laptop/text/bash-text.ts';
 import type { ShellCommands } from '../../ui/tutor/live-cluster/cluster-provider.ts';
 import { homeFolder } from '../nodejs/state-folder.ts';
 import type { CommandContext } from './command.ts';

@@ -1,7 +1,7 @@
 /** Keeps everything outside a cluster in step with it: real clients, webhooks, and the test's fake timers. The cluster's time stands still meanwhile. */
 
 import { nextTurn } from '../../platform/next-turn.ts';
-import type { Outside } from '../../shell/laptop/gateway.ts';
+import type { Outside } from '../../shell/laptop/gateway/gateway.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { Us } from '../../sim/lib/units.ts';
 import { realNowMs, realSleep } from '../nodejs/real-time.ts';

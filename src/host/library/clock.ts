@@ -4,7 +4,7 @@
  */
 
 import { nextTurn } from '../../platform/next-turn.ts';
-import { createGateway, type Gateway } from '../../shell/laptop/gateway.ts';
+import { createGateway, type Gateway } from '../../shell/laptop/gateway/gateway.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { Us } from '../../sim/lib/units.ts';
 import { realNowMs, realSleep } from '../nodejs/real-time.ts';

@@ -1,7 +1,7 @@
 /** The `Cluster` that a test holds. */
 
-import { createShell } from '../../shell/laptop/shell.lazy.ts';
-import type { Shell, ShellOptions } from '../../shell/laptop/shell.ts';
+import { createShell } from '../../shell/laptop/prompt/shell.lazy.ts';
+import type { Shell, ShellOptions } from '../../shell/laptop/prompt/shell.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { openExamples } from '../nodejs/examples.ts';
 import type { Cluster, RunResult, Snapshot } from './api.ts';

@@ -1,8 +1,8 @@
 /** `run` and `apply`: scripts in the simulated shell. */
 
 import { normalizeText } from '../../platform/decode-text.ts';
-import { quote } from '../../shell/laptop/bash-text.ts';
-import type { Shell } from '../../shell/laptop/shell.ts';
+import type { Shell } from '../../shell/laptop/prompt/shell.ts';
+import { quote } from '../../shell/laptop/text/bash-text.ts';
 import { isTrue, objectsOf } from '../../sim/cluster/observe/objects.ts';
 import type { CustomResourceDefinition } from '../../sim/k8s/api/kinds/cluster/customresourcedefinitions.ts';
 import { findCondition } from '../../sim/k8s/api/table.ts';

@@ -1,7 +1,7 @@
 /** `until`: lets time pass until a condition holds. */
 
 import { nextTurn } from '../../platform/next-turn.ts';
-import type { Gateway } from '../../shell/laptop/gateway.ts';
+import type { Gateway } from '../../shell/laptop/gateway/gateway.ts';
 import { revisionOf } from '../../sim/cluster/observe/etcd.ts';
 import { formatGoDuration } from '../../sim/lib/time/time.ts';
 import type { Us } from '../../sim/lib/units.ts';

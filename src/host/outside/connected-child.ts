@@ -1,6 +1,6 @@
 /** One run of the learner's command, with a port and a kubeconfig of its own. So each request is known to come from this run. */
 import type { StartSeconds } from '../../lessons/projects/start-wait.ts';
-import type { SentRequest } from '../../shell/laptop/background/request-log.ts';
+import type { SentRequest } from '../../shell/laptop/gateway/logged-request.ts';
 import { type AnswerEvent, type CallId, isChange, type World } from '../../sim/cluster/world.ts';
 import { type ClientCalls, createClientCalls } from '../library/client-calls.ts';
 import { openEndpoint } from '../library/endpoint.lazy.ts';

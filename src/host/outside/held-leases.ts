@@ -2,7 +2,7 @@
  * The Leases that one run of a program holds as a leader. They are deleted when it ends. Otherwise the next run would wait 15 real seconds
  * for each to expire, and a trial that kills a right program would find it too slow.
  */
-import { isLeaderLease, type LoggedRequest } from '../../shell/laptop/background/logged-request.ts';
+import { isLeaderLease, type LoggedRequest } from '../../shell/laptop/gateway/logged-request.ts';
 import type { AnswerEvent, World } from '../../sim/cluster/world.ts';
 import type { HttpRequest } from '../../sim/k8s/api/http.ts';
 import { text } from '../../sim/lib/fields.ts';

@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { quote } from '../../shell/laptop/bash-text.ts';
+import { quote } from '../../shell/laptop/text/bash-text.ts';
 import { type Environment, homeOf } from './user-environment.ts';
 
 /** In the program's home. It has the files that a variable makes a shell read. */

@@ -6,7 +6,7 @@
 import { excerpt } from '../../lessons/goals/lack.ts';
 import { START_SECONDS, type StartWait } from '../../lessons/projects/start-wait.ts';
 import { Allowance, type Excess } from '../../shell/laptop/background/allowance.ts';
-import { requestContains, type SentRequest } from '../../shell/laptop/background/request-log.ts';
+import { requestContains } from '../../shell/laptop/background/request-log.ts';
 import { lineSplitter, type ScriptEvent } from '../../shell/laptop/background/script-log.ts';
 import {
   ARRIVAL_US,
@@ -15,6 +15,7 @@ import {
   type ScriptState,
   type Supervised,
 } from '../../shell/laptop/background/supervised.ts';
+import type { SentRequest } from '../../shell/laptop/gateway/logged-request.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { realNowMs } from '../nodejs/real-time.ts';
 import { type ConnectedChild, type StartSettings, startConnected } from './connected-child.ts';

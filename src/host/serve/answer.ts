@@ -1,7 +1,7 @@
 /** Sends a real client's request into the simulation and writes the response, whole or as a stream. */
 
-import type { ParsedRequest } from '../../shell/laptop/http/convert-request.ts';
-import { bufferOf, eventLine, LOG_HEADERS, watchHeaders, wireOf } from '../../shell/laptop/http/reply.ts';
+import type { ParsedRequest } from '../../shell/laptop/network/http/convert-request.ts';
+import { bufferOf, eventLine, LOG_HEADERS, watchHeaders, wireOf } from '../../shell/laptop/network/http/reply.ts';
 import type { AnswerEvent } from '../../sim/cluster/world.ts';
 import type { HttpRequest, HttpResponse } from '../../sim/k8s/api/http.ts';
 import type { ClientRequest, LiveWorld } from './live-world.ts';

@@ -1,6 +1,6 @@
 /** Serves the tutor's cluster to the learner's own kubectl. */
 import { join } from 'node:path';
-import type { Gateway } from '../../shell/laptop/gateway.ts';
+import type { Gateway } from '../../shell/laptop/gateway/gateway.ts';
 import { scratchFolder } from '../nodejs/state-folder.ts';
 import { type Served, serve } from './serve.ts';
 import { shareWorld } from './shared-world.ts';

@@ -3,7 +3,7 @@
  * command in the shell.
  */
 
-import type { Gateway } from '../../shell/laptop/gateway.ts';
+import type { Gateway } from '../../shell/laptop/gateway/gateway.ts';
 import type { AnswerEvent } from '../../sim/cluster/world.ts';
 import type { CallId } from '../../sim/kernel/io.ts';
 import type { ClientRequest, LiveWorld } from './live-world.ts';

@@ -10,8 +10,8 @@ import {
   type SharedFiles,
 } from '../../platform/shared-folder.ts';
 import { HOME } from '../../shell/laptop/home/real-files.ts';
-import { isOnMachine } from '../../shell/laptop/place.ts';
-import type { Shell } from '../../shell/laptop/shell.ts';
+import type { Shell } from '../../shell/laptop/prompt/shell.ts';
+import { isOnMachine } from '../../shell/laptop/terminals/place.ts';
 import { withoutCommentedCommands } from '../format/demo/commented-commands.ts';
 import { folderOfDemo } from '../format/demo/demo-folder.ts';
 import { textOfDemo } from '../format/demo/demo-text.ts';

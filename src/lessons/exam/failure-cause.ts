@@ -1,6 +1,6 @@
 /** Finds the cause of a goal that has failed at grading: by the task's own diagnosis, or else by `why`. */
 import { runInTurns } from '../../platform/next-turn.ts';
-import { createGateway } from '../../shell/laptop/gateway.ts';
+import { createGateway } from '../../shell/laptop/gateway/gateway.ts';
 import type { Finding } from '../../shell/why/finding.ts';
 import {
   deepestReason,

@@ -1,7 +1,7 @@
 /** Grades a task of the practice exam by its goals. */
 
 import { advanceInPieces } from '../../shell/boot/booted-world.ts';
-import { createGateway, type Gateway } from '../../shell/laptop/gateway.ts';
+import { createGateway, type Gateway } from '../../shell/laptop/gateway/gateway.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { SECOND } from '../../sim/lib/units.ts';
 import type { Goal } from '../format/task/goal.ts';

@@ -1,7 +1,7 @@
 /** `why` in the review of a task. Most wrong answers break nothing, so it also gets the goals that are not met. */
 
-import type { ShellCommand } from '../../shell/laptop/command.ts';
 import { completeWhy, runWhy, type UnmetGoal } from '../../shell/laptop/commands/why.lazy.ts';
+import type { ShellCommand } from '../../shell/laptop/context/command.ts';
 import { partsOfTarget } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { Language } from '../../sim/lib/language.ts';

@@ -1,8 +1,8 @@
 /** Opens a graded task again as a lesson of one step. It works on a copy of the cluster, so the sitting does not change. */
 
 import type { Files } from '../../platform/files.ts';
-import { SharedSettings } from '../../shell/laptop/machine/shared-settings.ts';
-import type { ShellOptions } from '../../shell/laptop/shell.ts';
+import { SharedSettings } from '../../shell/laptop/prompt/shared-settings.ts';
+import type { ShellOptions } from '../../shell/laptop/prompt/shell.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { Language } from '../../sim/lib/language.ts';
 import { SECOND } from '../../sim/lib/units.ts';

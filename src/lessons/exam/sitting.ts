@@ -2,8 +2,8 @@
 
 import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
-import { SharedSettings } from '../../shell/laptop/machine/shared-settings.ts';
-import type { ShellOptions } from '../../shell/laptop/shell.ts';
+import { SharedSettings } from '../../shell/laptop/prompt/shared-settings.ts';
+import type { ShellOptions } from '../../shell/laptop/prompt/shell.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { type Inventory, inventoryOf } from '../run/short-cuts/inventory.ts';
 import { enter, type Prepared } from '../start/prepare.ts';

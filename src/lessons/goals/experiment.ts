@@ -1,5 +1,5 @@
 /** Checks a goal by doing something to a pod in a copy of the cluster, such as hanging its program, and watching what follows. */
-import { createGateway } from '../../shell/laptop/gateway.ts';
+import { createGateway } from '../../shell/laptop/gateway/gateway.ts';
 import type { LoggedInput, World } from '../../sim/cluster/world.ts';
 import type { Pod } from '../../sim/k8s/api/types.ts';
 import type { PredicateOf } from '../format/task/goal.ts';

@@ -1,6 +1,6 @@
 /** An HTTP request from a pod or machine, including name resolution, for goals such as "the client reaches the shop". */
 
-import type { Gateway } from '../../shell/laptop/gateway.ts';
+import type { Gateway } from '../../shell/laptop/gateway/gateway.ts';
 import type { DnsAnswer } from '../../sim/lib/network/dns.ts';
 import type { AppRequest, AppResponse } from '../../sim/lib/network/http.ts';
 import { hostsEntry, isIpv4, readResolver, searchNames } from '../../sim/lib/network/resolver.ts';

@@ -1,6 +1,6 @@
 /** Checks all goals of a task in a copy of its cluster that the learner never sees, for `verify` and for grading an exam. */
 
-import type { Gateway } from '../../shell/laptop/gateway.ts';
+import type { Gateway } from '../../shell/laptop/gateway/gateway.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { Predicate } from '../format/task/goal.ts';
 import type { Work } from '../format/task/task.ts';

@@ -3,7 +3,7 @@
  * world, so that they never appear in the learner's history, logs or etcd.
  */
 
-import { createGateway, type Gateway } from '../../shell/laptop/gateway.ts';
+import { createGateway, type Gateway } from '../../shell/laptop/gateway/gateway.ts';
 import { objectNamed, objectsOf } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { KubeObject } from '../../sim/k8s/api/types.ts';

@@ -1,6 +1,6 @@
 /** Checks the goals that send requests. Each function needs a gateway to a private copy of the world. */
-import type { Gateway } from '../../shell/laptop/gateway.ts';
-import { createShell } from '../../shell/laptop/shell.lazy.ts';
+import type { Gateway } from '../../shell/laptop/gateway/gateway.ts';
+import { createShell } from '../../shell/laptop/prompt/shell.lazy.ts';
 import { fileOfPod, fileOn, parseKubeconfig } from '../../sim/cluster/observe/machines.ts';
 import { objectNamed, partsOfTarget } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';

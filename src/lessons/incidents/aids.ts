@@ -1,5 +1,5 @@
 /** The simulator's own commands that an incident switches off. */
-import { fail, type ShellCommand } from '../../shell/laptop/command.ts';
+import { fail, type ShellCommand } from '../../shell/laptop/context/command.ts';
 import { incidentWords } from './words.ts';
 
 /** These commands could take the cluster back to before the causes. */

@@ -1,8 +1,8 @@
 /** An incident in progress: the run of its lesson, which also keeps the learner's trail. */
 
 import type { Files } from '../../platform/files.ts';
+import type { Shell } from '../../shell/laptop/prompt/shell.ts';
 import { jsonOfIncident, packIncident } from '../../shell/laptop/sessions/check/incident.ts';
-import type { Shell } from '../../shell/laptop/shell.ts';
 import type { Language } from '../../sim/lib/language.ts';
 import type { Lesson } from '../format/lesson/lesson.ts';
 import { lastTask } from '../format/lesson/tasks.ts';

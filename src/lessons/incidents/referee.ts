@@ -1,7 +1,7 @@
 /** Counts the scripts of a program that plays an incident, and gives it the judge's report. */
 
 import type { Files } from '../../platform/files.ts';
-import type { ScriptResult } from '../../shell/laptop/shell.ts';
+import type { ScriptResult } from '../../shell/laptop/prompt/shell.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { SECOND } from '../../sim/lib/units.ts';
 import type { CheckName } from './failure.ts';

@@ -1,5 +1,5 @@
 /** Uses a system as its visitors and its team do. Each function sends requests, so it needs a world that nobody else uses. */
-import { createGateway, type Gateway } from '../../shell/laptop/gateway.ts';
+import { createGateway, type Gateway } from '../../shell/laptop/gateway/gateway.ts';
 import { fileOn } from '../../sim/cluster/observe/machines.ts';
 import { objectNamed } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';

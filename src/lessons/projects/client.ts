@@ -1,5 +1,5 @@
 /** A client that sends requests at a steady rate, whatever else the trial waits for, and counts the lost ones. */
-import type { Gateway } from '../../shell/laptop/gateway.ts';
+import type { Gateway } from '../../shell/laptop/gateway/gateway.ts';
 import type { AppRequest, AppResponse } from '../../sim/lib/network/http.ts';
 import { SECOND } from '../../sim/lib/units.ts';
 import type { RequestTimes, TrialClient } from '../format/lesson/project.ts';

@@ -1,6 +1,6 @@
 /** The texts of a project's files, in the home of a trial's laptop. */
 import { fileOfText, isHidden, type SharedFiles } from '../../platform/shared-folder.ts';
-import type { Gateway } from '../../shell/laptop/gateway.ts';
+import type { Gateway } from '../../shell/laptop/gateway/gateway.ts';
 import { HOME } from '../../shell/laptop/home/real-files.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { isBinary } from '../../sim/lib/bytes.ts';

@@ -1,8 +1,9 @@
 /** What the learner's programs did last before a trial failed: their end or silence, their last error, and their last requests with the answers. */
-import type { LoggedRequest } from '../../shell/laptop/background/logged-request.ts';
+
 import type { RequestLog } from '../../shell/laptop/background/request-log.ts';
 import { nameOfCopy, type ScriptLogEntry } from '../../shell/laptop/background/script-log.ts';
 import { type ProgramLogs, RESTART_US } from '../../shell/laptop/background/supervised.ts';
+import type { LoggedRequest } from '../../shell/laptop/gateway/logged-request.ts';
 import { SECOND } from '../../sim/lib/units.ts';
 import type { PlacedText } from '../format/lesson/project.ts';
 import { excerpt } from '../goals/lack.ts';

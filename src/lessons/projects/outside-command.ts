@@ -2,7 +2,7 @@
 
 import type { SaveProblem } from '../../platform/save-problem.ts';
 import type { ProgramLogs, ScriptState, Supervised } from '../../shell/laptop/background/supervised.ts';
-import type { Outside } from '../../shell/laptop/gateway.ts';
+import type { Outside } from '../../shell/laptop/gateway/gateway.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { LeftFiles, Project, ProjectFiles, Stage } from '../format/lesson/project.ts';
 import { manifestsOf } from './manifests.ts';

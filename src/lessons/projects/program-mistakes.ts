@@ -2,8 +2,8 @@
 
 import { ALLOWANCE_SECONDS, ALLOWED } from '../../shell/laptop/background/allowance.ts';
 import type { ScriptLogEntry } from '../../shell/laptop/background/script-log.ts';
-import { quote } from '../../shell/laptop/bash-text.ts';
-import type { Shell } from '../../shell/laptop/shell.ts';
+import type { Shell } from '../../shell/laptop/prompt/shell.ts';
+import { quote } from '../../shell/laptop/text/bash-text.ts';
 import type { PlacedText, ProjectFiles } from '../format/lesson/project.ts';
 import { excerpt } from '../goals/lack.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';

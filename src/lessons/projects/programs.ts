@@ -1,12 +1,12 @@
 /** The learner's programs in one cluster: scripts that run for ever, each in the place of a real component. */
 
 import { joinPath } from '../../platform/path.ts';
-import { startOf } from '../../shell/laptop/background/background.ts';
 import { RequestLog } from '../../shell/laptop/background/request-log.ts';
 import { ScriptLog } from '../../shell/laptop/background/script-log.ts';
 import type { Supervised } from '../../shell/laptop/background/supervised.ts';
 import { SupervisedScript } from '../../shell/laptop/background/supervised-script.ts';
-import type { Gateway } from '../../shell/laptop/gateway.ts';
+import { startOf } from '../../shell/laptop/gateway/background.ts';
+import type { Gateway } from '../../shell/laptop/gateway/gateway.ts';
 import type { Program, ProgramAction, ProgramCopy, ProjectFiles } from '../format/lesson/project.ts';
 import { writeFiles } from './files.ts';
 import type { OutsideClock } from './outside-command.ts';

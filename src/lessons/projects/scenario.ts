@@ -2,8 +2,8 @@
 
 import { anySignal } from '../../platform/any-signal.ts';
 import { InputError } from '../../platform/input-error.ts';
-import { createGateway, type Gateway, type Outside } from '../../shell/laptop/gateway.ts';
-import { createShell } from '../../shell/laptop/shell.lazy.ts';
+import { createGateway, type Gateway, type Outside } from '../../shell/laptop/gateway/gateway.ts';
+import { createShell } from '../../shell/laptop/prompt/shell.lazy.ts';
 import { partsOfTarget } from '../../sim/cluster/observe/objects.ts';
 import type { Fault, World } from '../../sim/cluster/world.ts';
 import { SECOND } from '../../sim/lib/units.ts';

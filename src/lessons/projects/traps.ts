@@ -1,7 +1,7 @@
 /** The traps that a trial sets for the learner's programs. A trap that never closed proves nothing, so the trial waits for each. */
 import type { Access } from '../../shell/laptop/background/request-faults.ts';
 import type { ScriptLogEntry } from '../../shell/laptop/background/script-log.ts';
-import type { Gateway } from '../../shell/laptop/gateway.ts';
+import type { Gateway } from '../../shell/laptop/gateway/gateway.ts';
 import { SECOND } from '../../sim/lib/units.ts';
 import type { LateWatch, PlacedText } from '../format/lesson/project.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';

@@ -1,5 +1,5 @@
 /** Ends a trial that would keep the learner waiting. It counts events and the cluster's time, so the verdict is the same on any machine. */
-import type { Outside } from '../../shell/laptop/gateway.ts';
+import type { Outside } from '../../shell/laptop/gateway/gateway.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { SECOND } from '../../sim/lib/units.ts';
 import type { PlacedText } from '../format/lesson/project.ts';

@@ -1,6 +1,6 @@
 /** What a failed trial says. The texts of kubectl and of the cluster stay in English, as on a real cluster. */
 
-import { nameList } from '../../shell/laptop/home/name-list.ts';
+import { nameList } from '../../shell/laptop/text/name-list.ts';
 import { counted, plural } from '../../sim/lib/language.ts';
 import type { PlacedText } from '../format/lesson/project.ts';
 import { excerpt } from '../goals/lack.ts';

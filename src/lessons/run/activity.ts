@@ -1,5 +1,5 @@
 /** Records the learner's commands and changes in a lesson's cluster, without those that were undone. */
-import type { Shell } from '../../shell/laptop/shell.ts';
+import type { Shell } from '../../shell/laptop/prompt/shell.ts';
 import { isChange, type World } from '../../sim/cluster/world.ts';
 import { hasEffect, workingParts } from './command-failure.ts';
 import { isUndoable, type Rewind } from './rewinds.ts';

@@ -1,6 +1,7 @@
 /** Decides which parts of a typed line have had their effect. A command has failed if it ended with an error and changed nothing. */
-import { INTERRUPTED } from '../../shell/laptop/command.ts';
-import type { EndedCommand } from '../../shell/laptop/session-memory.ts';
+
+import type { EndedCommand } from '../../shell/laptop/context/session-memory.ts';
+import { INTERRUPTED } from '../../shell/laptop/terminals/ctrl-c.ts';
 import { apiRequestOf, isRealChange } from '../../shell/why/origins/changes.ts';
 import { isCacheWrite, isChange, type LoggedInput, type World } from '../../sim/cluster/world.ts';
 import { changesOfRequest } from './moments/object-changes.ts';

@@ -1,6 +1,6 @@
 /** Runs a lesson: updates its state from the learner's actions. `run-grader.ts` checks its goals, and `hint-giver.ts` gives its hints. */
 
-import type { Shell } from '../../shell/laptop/shell.ts';
+import type { Shell } from '../../shell/laptop/prompt/shell.ts';
 import { isChange } from '../../sim/cluster/world.ts';
 import type { Lesson, Question } from '../format/lesson/lesson.ts';
 import { stepIdsOf } from '../format/lesson/step-after-edit.ts';

@@ -4,7 +4,7 @@ import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
 import { loadLazyFilesAhead } from '../../platform/lazy-files.ts';
 import { nextTurn } from '../../platform/next-turn.ts';
-import type { ShellOptions } from '../../shell/laptop/shell.ts';
+import type { ShellOptions } from '../../shell/laptop/prompt/shell.ts';
 import type { Lesson } from '../format/lesson/lesson.ts';
 import { TIME_TRAVEL, without } from '../incidents/aids.ts';
 import { openCatalogue } from '../incidents/catalogue.ts';

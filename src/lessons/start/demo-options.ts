@@ -1,7 +1,7 @@
 /** The shell of a demo shows the demo's folder, as the sandbox shows that of `--files`. */
 import type { Files } from '../../platform/files.ts';
 import { fileNameOf } from '../../platform/path.ts';
-import type { ShellOptions } from '../../shell/laptop/shell.ts';
+import type { ShellOptions } from '../../shell/laptop/prompt/shell.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { DemoSetting } from '../format/demo/demo-folder.ts';
 

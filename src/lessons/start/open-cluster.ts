@@ -2,11 +2,11 @@
 
 import type { Files } from '../../platform/files.ts';
 import { readSnapshot } from '../../shell/boot/read-snapshot.ts';
-import { createGateway, type Gateway } from '../../shell/laptop/gateway.ts';
-import { laptopPrompt } from '../../shell/laptop/machine/laptop-prompt.ts';
-import { laptopPlace } from '../../shell/laptop/place.ts';
-import { createShell } from '../../shell/laptop/shell.lazy.ts';
-import type { Shell, ShellOptions } from '../../shell/laptop/shell.ts';
+import { createGateway, type Gateway } from '../../shell/laptop/gateway/gateway.ts';
+import { laptopPrompt } from '../../shell/laptop/prompt/laptop-prompt.ts';
+import { createShell } from '../../shell/laptop/prompt/shell.lazy.ts';
+import type { Shell, ShellOptions } from '../../shell/laptop/prompt/shell.ts';
+import { laptopPlace } from '../../shell/laptop/terminals/place.ts';
 import { type Booted, parseClusterSpec, type World, worldAfterBoot } from '../../sim/cluster/world.ts';
 import type { DemoSetting } from '../format/demo/demo-folder.ts';
 import type { Lesson } from '../format/lesson/lesson.ts';

@@ -3,9 +3,9 @@
 import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
 import { advanceInPieces, bootedWorld } from '../../shell/boot/booted-world.ts';
-import { createGateway, type Gateway } from '../../shell/laptop/gateway.ts';
-import { createShell } from '../../shell/laptop/shell.lazy.ts';
-import type { ScriptResult, Shell, ShellOptions } from '../../shell/laptop/shell.ts';
+import { createGateway, type Gateway } from '../../shell/laptop/gateway/gateway.ts';
+import { createShell } from '../../shell/laptop/prompt/shell.lazy.ts';
+import type { ScriptResult, Shell, ShellOptions } from '../../shell/laptop/prompt/shell.ts';
 import { parseClusterSpec, type World } from '../../sim/cluster/world.ts';
 import { plainText } from '../../sim/lib/schema/plain-text.ts';
 import { SECOND } from '../../sim/lib/units.ts';

@@ -1,7 +1,7 @@
 /** Sets up the cluster of a task: its world, and then its changes. */
 import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
-import { createGateway } from '../../shell/laptop/gateway.ts';
+import { createGateway } from '../../shell/laptop/gateway/gateway.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { Start } from '../format/task/task.ts';
 import type { LoggedChange } from '../texts/logged-change.ts';

@@ -1,5 +1,5 @@
 import { anySignal } from '../../platform/any-signal.ts';
-import type { Gateway } from '../../shell/laptop/gateway.ts';
+import type { Gateway } from '../../shell/laptop/gateway/gateway.ts';
 import type { Outlook } from '../../sim/lib/linux/outlook.ts';
 import { SECOND } from '../../sim/lib/units.ts';
 

@@ -1,6 +1,6 @@
 /** Runs scripts and lets time pass in a world that no learner sees. */
 import { advanceInPieces } from '../../shell/boot/booted-world.ts';
-import type { ScriptResult } from '../../shell/laptop/shell.ts';
+import type { ScriptResult } from '../../shell/laptop/prompt/shell.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { SECOND } from '../../sim/lib/units.ts';
 import { enter } from './prepare.ts';

@@ -1,6 +1,6 @@
 /** Times of day in a lesson's backstory. The machines are suspended between them, so that objects have the age the backstory needs. */
-import type { Gateway } from '../../shell/laptop/gateway.ts';
-import type { Shell } from '../../shell/laptop/shell.ts';
+import type { Gateway } from '../../shell/laptop/gateway/gateway.ts';
+import type { Shell } from '../../shell/laptop/prompt/shell.ts';
 import { objectsOf } from '../../sim/cluster/observe/objects.ts';
 
 const DAYS = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];

@@ -1,5 +1,5 @@
 /** Compares a line of the learner with the commands of a lesson: by what it does, not by how it is spelled. */
-import { equalLines, kubectlSpellings } from '../../shell/laptop/shell.lazy.ts';
+import { equalLines, kubectlSpellings } from '../../shell/laptop/prompt/shell.lazy.ts';
 import type { KernelState } from '../../sim/cluster/world.ts';
 
 const MAX_CACHED = 2_000;

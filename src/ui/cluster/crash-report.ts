@@ -2,7 +2,6 @@
 
 import { joinPath, quotePath } from '../../platform/path.ts';
 import type { Platform } from '../../platform/platform.ts';
-import { fileList } from '../../shell/laptop/home/name-list.ts';
 import { isFolderCopy } from '../../shell/laptop/home/real-files.ts';
 import {
   describeRevealed,
@@ -10,6 +9,7 @@ import {
   revealedBy,
   sharedSession,
 } from '../../shell/laptop/sessions/shared-session.ts';
+import { fileList } from '../../shell/laptop/text/name-list.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { crashText } from './crash-text.ts';
 

@@ -1,8 +1,8 @@
 /** The shell of a cluster, as the prompt uses it. */
 
-import type { Write } from '../../shell/laptop/clean-text.ts';
-import type { ShellPlace } from '../../shell/laptop/place.ts';
-import type { SecondTerminal } from '../../shell/laptop/second/second-terminal.ts';
+import type { ShellPlace } from '../../shell/laptop/terminals/place.ts';
+import type { SecondTerminal } from '../../shell/laptop/terminals/second/second-terminal.ts';
+import type { Write } from '../../shell/laptop/text/clean-text.ts';
 import type { KubectlFailure } from '../../sim/k8s/kubectl/client.ts';
 import type { Outlook } from '../../sim/lib/linux/outlook.ts';
 

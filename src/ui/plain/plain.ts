@@ -4,7 +4,7 @@
  */
 
 import type { Conversation } from '../../platform/terminal.ts';
-import { isAtShell } from '../../shell/laptop/place.ts';
+import { isAtShell } from '../../shell/laptop/terminals/place.ts';
 import { createTutor } from '../tutor/app/create-tutor.ts';
 import { bugStatus } from '../tutor/app/medium/bug-report.ts';
 import { remoteOf } from '../tutor/app/medium/remote-of.ts';

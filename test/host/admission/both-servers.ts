@@ -3,7 +3,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { afterAll, describe, expect, it } from 'vitest';
 import { type RealServer, startRealApiServer } from '../../../src/host/dev/bench/real-servers.ts';
 import { findProgram } from '../../../src/host/nodejs/find-program.ts';
-import { readBody } from '../../../src/shell/laptop/http/body.ts';
+import { readBody } from '../../../src/shell/laptop/network/http/body.ts';
 import { at, objects, sortedEntries, text } from '../../../src/sim/lib/fields.ts';
 import { isRecord } from '../../../src/sim/lib/is-record.ts';
 import { createWorld, FLAGS, type World } from '../../sim/k8s/apiserver/world.ts';

@@ -4,7 +4,7 @@ import { check } from '../../../src/host/check/check.ts';
 import { objectsIn } from '../../../src/host/check/documents.ts';
 import type { Report } from '../../../src/host/check/verdict.ts';
 import { bootedWorld } from '../../../src/shell/boot/booted-world.ts';
-import { knownUrl } from '../../../src/shell/laptop/urls/known-urls.ts';
+import { knownUrl } from '../../../src/shell/laptop/network/urls/known-urls.ts';
 import { copyCluster } from '../../../src/sim/cluster/copy/copy-cluster.ts';
 import { type ClusterSpec, NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 

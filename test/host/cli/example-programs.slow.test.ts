@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { quote } from '../../../src/shell/laptop/bash-text.ts';
+import { quote } from '../../../src/shell/laptop/text/bash-text.ts';
 import { removeTemporaryFolder, run } from '../../support/run-line.ts';
 import { VARIATION } from '../../support/sweep.ts';
 import { findPython, hasJava } from '../../support/tools.ts';

@@ -6,7 +6,7 @@ import { afterAll, expect, test, vi } from 'vitest';
 import { runWords } from '../../../src/host/cli/main.ts';
 import { createCluster } from '../../../src/host/library/create-cluster.lazy.ts';
 import { createNodePlatform } from '../../../src/host/nodejs/platform.ts';
-import { absentDownload } from '../../../src/shell/laptop/urls/known-urls.ts';
+import { absentDownload } from '../../../src/shell/laptop/network/urls/known-urls.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'k8sd-examples-'));
 afterAll(() => rmSync(home, { recursive: true }));

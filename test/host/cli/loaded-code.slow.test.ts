@@ -65,7 +65,7 @@ test('a plain cluster boots and runs nginx behind a Service with no lazy file bu
     kubectl rollout status deployment/web; ssh node-1 ps aux; kubectl get pods`;
   const { stdout, lazy, urls } = run(bin, 'shell', '--cluster', 'ha', '-c', script);
   expect(stdout).toMatch(/web-\S+ +1\/1 +Running/);
-  expect(lazy).toEqual(['shell.laptop.shell.js']);
+  expect(lazy).toEqual(['shell.laptop.prompt.shell.js']);
   const files = urls.map((url) => /dist\/([a-z]+)-/.exec(url)?.[1]);
   expect(files).toEqual(expect.arrayContaining(['cluster', 'sh']));
   for (const name of ['apps', 'addons', 'tutor']) expect(files).not.toContain(name);
@@ -73,7 +73,7 @@ test('a plain cluster boots and runs nginx behind a Service with no lazy file bu
 
 test('an application does not load the add-ons', () => {
   const script = 'kubectl run db --image=redis; kubectl wait --for=condition=Ready pod/db';
-  expect(run(bin, 'shell', '-c', script).lazy).toEqual(['shell.laptop.shell.js', 'sim.apps.apps.js']);
+  expect(run(bin, 'shell', '-c', script).lazy).toEqual(['shell.laptop.prompt.shell.js', 'sim.apps.apps.js']);
 });
 
 test('no command of the shell loads the tutor', () => {

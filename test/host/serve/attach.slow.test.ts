@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { attach } from '../../../src/host/serve/attach.ts';
 import { bootedWorld } from '../../../src/shell/boot/booted-world.ts';
-import { laptopPlace } from '../../../src/shell/laptop/place.ts';
+import { laptopPlace } from '../../../src/shell/laptop/terminals/place.ts';
 import { NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import { WorldProvider } from '../../../src/ui/tutor/live-cluster/provider.ts';
 import { runReal } from './real-tools.ts';

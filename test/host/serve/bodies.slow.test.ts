@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readBody } from '../../../src/shell/laptop/http/body.ts';
+import { readBody } from '../../../src/shell/laptop/network/http/body.ts';
 import { repeatedFields } from '../../../src/sim/k8s/api/encoding/repeated-fields.ts';
 
 const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';

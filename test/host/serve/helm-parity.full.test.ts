@@ -7,7 +7,7 @@ import { expect, it } from 'vitest';
 import { attach } from '../../../src/host/serve/attach.ts';
 import { enter } from '../../../src/lessons/start/prepare.ts';
 import { bootedWorld, bootUntilReady } from '../../../src/shell/boot/booted-world.ts';
-import type { Gateway } from '../../../src/shell/laptop/gateway.ts';
+import type { Gateway } from '../../../src/shell/laptop/gateway/gateway.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import { COMMANDS, OFFLINE } from './helm-commands.ts';
 import { type Ran, runReal } from './real-tools.ts';

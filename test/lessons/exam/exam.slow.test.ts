@@ -14,7 +14,7 @@ import { taskFiles } from '../../../src/lessons/format/load/task-file.ts';
 import { attemptsOfExam } from '../../../src/lessons/skills/attempt.ts';
 import { enter, prepare } from '../../../src/lessons/start/prepare.ts';
 import { setUp } from '../../../src/lessons/start/set-up.ts';
-import { SharedSettings } from '../../../src/shell/laptop/machine/shared-settings.ts';
+import { SharedSettings } from '../../../src/shell/laptop/prompt/shared-settings.ts';
 import { LANGUAGES } from '../../../src/sim/lib/language.ts';
 import { formatSchemaError, type SchemaError } from '../../../src/sim/lib/schema/yaml-position.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';

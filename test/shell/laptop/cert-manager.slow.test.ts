@@ -1,7 +1,7 @@
 /** cert-manager's controller in a cluster, installed from the necessary parts of its manifest. */
 import { expect, test } from 'vitest';
-import { createGateway } from '../../../src/shell/laptop/gateway.ts';
-import { createShell } from '../../../src/shell/laptop/shell.ts';
+import { createGateway } from '../../../src/shell/laptop/gateway/gateway.ts';
+import { createShell } from '../../../src/shell/laptop/prompt/shell.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import { parseCertificates } from '../../../src/sim/lib/certificates/certificate.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { expandHistory } from '../../../src/shell/laptop/history-expansion.ts';
+import { expandHistory } from '../../../src/shell/laptop/prompt/history-expansion.ts';
 
 test.each([
   ['sudo !!', 'sudo sleep 2', 'sudo sleep 2'],

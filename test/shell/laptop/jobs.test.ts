@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { createGateway } from '../../../src/shell/laptop/gateway.ts';
-import { createShell, type Shell } from '../../../src/shell/laptop/shell.ts';
+import { createGateway } from '../../../src/shell/laptop/gateway/gateway.ts';
+import { createShell, type Shell } from '../../../src/shell/laptop/prompt/shell.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 
 async function typed(shell: Shell, lines: readonly string[]): Promise<string> {

@@ -1,9 +1,9 @@
 /** Runs every example that kubectl's help prints, each in its own copy of one prepared cluster. */
 
 import { beforeAll, expect, it } from 'vitest';
-import { createGateway } from '../../../src/shell/laptop/gateway.ts';
-import { isInPod } from '../../../src/shell/laptop/place.ts';
-import { createShell } from '../../../src/shell/laptop/shell.ts';
+import { createGateway } from '../../../src/shell/laptop/gateway/gateway.ts';
+import { createShell } from '../../../src/shell/laptop/prompt/shell.ts';
+import { isInPod } from '../../../src/shell/laptop/terminals/place.ts';
 import { kubectlPaths } from '../../rules/support/tool-commands.ts';
 import { type Laptop, openLaptop, say } from './transcript.ts';
 

@@ -1,6 +1,6 @@
 /** kubectl in a container: the same program as on the laptop, with the permissions of a service account. */
 import { beforeAll, expect, it } from 'vitest';
-import type { Shell } from '../../../src/shell/laptop/shell.ts';
+import type { Shell } from '../../../src/shell/laptop/prompt/shell.ts';
 import { openLaptop, say } from './transcript.ts';
 
 let shell: Shell;

@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
 import { enter } from '../../../src/lessons/start/prepare.ts';
-import type { Shell } from '../../../src/shell/laptop/shell.ts';
+import type { Shell } from '../../../src/shell/laptop/prompt/shell.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import type { Language } from '../../../src/sim/lib/language.ts';
 

@@ -1,8 +1,8 @@
 /** What a course for kind or minikube does in its folder: it loads an image, and reaches Traefik on a node's port. */
 import { expect, test } from 'vitest';
 import { folderInMemory } from '../../../src/lessons/format/demo/demo-folder.ts';
-import { createGateway } from '../../../src/shell/laptop/gateway.ts';
-import { createShell } from '../../../src/shell/laptop/shell.ts';
+import { createGateway } from '../../../src/shell/laptop/gateway/gateway.ts';
+import { createShell } from '../../../src/shell/laptop/prompt/shell.ts';
 import { openLaptop, say } from './transcript.ts';
 
 const SMALL = { cluster: 'small', seed: 1, bootSeconds: 60 };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { parseRequest } from '../../../src/shell/laptop/http/convert-request.ts';
-import { eventLine, wireOf } from '../../../src/shell/laptop/http/reply.ts';
+import { parseRequest } from '../../../src/shell/laptop/network/http/convert-request.ts';
+import { eventLine, wireOf } from '../../../src/shell/laptop/network/http/reply.ts';
 import { decodeProtobuf } from '../../../src/sim/k8s/api/encoding/protobuf.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { createGateway } from '../../../src/shell/laptop/gateway.ts';
-import { createShell } from '../../../src/shell/laptop/shell.ts';
+import { createGateway } from '../../../src/shell/laptop/gateway/gateway.ts';
+import { createShell } from '../../../src/shell/laptop/prompt/shell.ts';
 import { createWorld, NAMED_CLUSTERS, replaySession } from '../../../src/sim/cluster/world.ts';
 
 test('a session with forwarded ports can be replayed', async () => {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { createGateway } from '../../../src/shell/laptop/gateway.ts';
+import { createGateway } from '../../../src/shell/laptop/gateway/gateway.ts';
+import { createShell } from '../../../src/shell/laptop/prompt/shell.ts';
 import { openSession } from '../../../src/shell/laptop/sessions/open-session.ts';
 import { sessionFromJson } from '../../../src/shell/laptop/sessions/session-text.ts';
-import { createShell } from '../../../src/shell/laptop/shell.ts';
 import { openLaptop, say } from './transcript.ts';
 
 const run = (name: string) =>

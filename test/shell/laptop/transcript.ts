@@ -3,9 +3,9 @@
  * `# cluster: ha`, `# seed: 3` and `# boot: 90s` configure the world. UPDATE_GOLDEN=1 rewrites the output.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { createGateway } from '../../../src/shell/laptop/gateway.ts';
+import { createGateway } from '../../../src/shell/laptop/gateway/gateway.ts';
+import { createShell, type Shell } from '../../../src/shell/laptop/prompt/shell.ts';
 import { sessionFromJson } from '../../../src/shell/laptop/sessions/session-text.ts';
-import { createShell, type Shell } from '../../../src/shell/laptop/shell.ts';
 import { createWorld, parseClusterSpec, type World } from '../../../src/sim/cluster/world.ts';
 
 export interface Scene {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { wireOf } from '../../../src/shell/laptop/http/reply.ts';
+import { wireOf } from '../../../src/shell/laptop/network/http/reply.ts';
 
 const headersFor = (warnings: string[]) =>
   wireOf({ status: 200, body: '', warnings }, { accept: 'json', writing: 'json' }, false).headers['warning'];

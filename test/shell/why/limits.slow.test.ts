@@ -1,8 +1,8 @@
 /** A limit of the simulator is never hidden: the shell names it once, and `why` begins with it. */
 import { describe, expect, test } from 'vitest';
-import { createGateway } from '../../../src/shell/laptop/gateway.ts';
+import { createGateway } from '../../../src/shell/laptop/gateway/gateway.ts';
+import { createShell } from '../../../src/shell/laptop/prompt/shell.ts';
 import { sessionFromJson } from '../../../src/shell/laptop/sessions/session-text.ts';
-import { createShell } from '../../../src/shell/laptop/shell.ts';
 import { type World, worldFromSavedState } from '../../../src/sim/cluster/world.ts';
 import { limitIn } from '../../../src/sim/lib/limit.ts';
 import { openLaptop, say } from '../laptop/transcript.ts';

@@ -1,7 +1,7 @@
 /** The symptom, the answer of `why` and the cure of everyday public reports. */
 import { beforeAll, expect, test } from 'vitest';
-import { createGateway } from '../../../src/shell/laptop/gateway.ts';
-import { createShell } from '../../../src/shell/laptop/shell.ts';
+import { createGateway } from '../../../src/shell/laptop/gateway/gateway.ts';
+import { createShell } from '../../../src/shell/laptop/prompt/shell.ts';
 import type { World } from '../../../src/sim/cluster/world.ts';
 import { openLaptop, say } from '../laptop/transcript.ts';
 import { REPORTS } from './reports.ts';

@@ -1,6 +1,6 @@
 /** A shop on `lab`: an Ingress, nginx, an image of our own, PostgreSQL and redis. */
-import { createGateway } from '../../../src/shell/laptop/gateway.ts';
-import { createShell } from '../../../src/shell/laptop/shell.ts';
+import { createGateway } from '../../../src/shell/laptop/gateway/gateway.ts';
+import { createShell } from '../../../src/shell/laptop/prompt/shell.ts';
 import type { World } from '../../../src/sim/cluster/world.ts';
 import { openLaptop, say } from '../laptop/transcript.ts';
 

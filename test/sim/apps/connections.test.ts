@@ -1,7 +1,7 @@
 /** Limits on the clients of databases, the pools of own images, and the request metrics of the ingress controllers. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { createGateway } from '../../../src/shell/laptop/gateway.ts';
-import { createShell } from '../../../src/shell/laptop/shell.ts';
+import { createGateway } from '../../../src/shell/laptop/gateway/gateway.ts';
+import { createShell } from '../../../src/shell/laptop/prompt/shell.ts';
 import { parseOwnImages, type World } from '../../../src/sim/cluster/world.ts';
 import { openLaptop, say } from '../../shell/laptop/transcript.ts';
 

@@ -1,7 +1,7 @@
 /** What everyday exercises expect of the programs in containers: CGI, daemons, nslookup's options, and honest stand-ins. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { createGateway } from '../../../src/shell/laptop/gateway.ts';
-import { createShell } from '../../../src/shell/laptop/shell.ts';
+import { createGateway } from '../../../src/shell/laptop/gateway/gateway.ts';
+import { createShell } from '../../../src/shell/laptop/prompt/shell.ts';
 import type { World } from '../../../src/sim/cluster/world.ts';
 import { openLaptop, say } from '../../shell/laptop/transcript.ts';
 

@@ -2,9 +2,9 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the placeholders of calls look like those of templates
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { createGateway } from '../../../src/shell/laptop/gateway.ts';
+import { createGateway } from '../../../src/shell/laptop/gateway/gateway.ts';
+import { createShell } from '../../../src/shell/laptop/prompt/shell.ts';
 import { openSession } from '../../../src/shell/laptop/sessions/open-session.ts';
-import { createShell } from '../../../src/shell/laptop/shell.ts';
 import { parseOwnImages, type World } from '../../../src/sim/cluster/world.ts';
 import { openLaptop, say } from '../../shell/laptop/transcript.ts';
 

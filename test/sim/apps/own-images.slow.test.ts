@@ -1,9 +1,9 @@
 /** Images that the cluster file describes. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { createGateway } from '../../../src/shell/laptop/gateway.ts';
+import { createGateway } from '../../../src/shell/laptop/gateway/gateway.ts';
+import { createShell } from '../../../src/shell/laptop/prompt/shell.ts';
 import { openSession } from '../../../src/shell/laptop/sessions/open-session.ts';
 import { sessionFromText, sessionToText } from '../../../src/shell/laptop/sessions/session-text.ts';
-import { createShell } from '../../../src/shell/laptop/shell.ts';
 import { registryOf } from '../../../src/sim/cluster/programs.ts';
 import { parseClusterSpec, parseOwnImages, type World } from '../../../src/sim/cluster/world.ts';
 import { openLaptop, say } from '../../shell/laptop/transcript.ts';

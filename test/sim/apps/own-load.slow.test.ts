@@ -1,9 +1,9 @@
 /** Own images under load: CPU for each request, growing memory, retries, and a crowd that is a rate. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { createGateway } from '../../../src/shell/laptop/gateway.ts';
+import { createGateway } from '../../../src/shell/laptop/gateway/gateway.ts';
+import { createShell } from '../../../src/shell/laptop/prompt/shell.ts';
 import { openSession } from '../../../src/shell/laptop/sessions/open-session.ts';
 import { sessionFromText, sessionToText } from '../../../src/shell/laptop/sessions/session-text.ts';
-import { createShell } from '../../../src/shell/laptop/shell.ts';
 import { parseOwnImages, type World } from '../../../src/sim/cluster/world.ts';
 import { SECOND } from '../../../src/sim/lib/units.ts';
 import { openLaptop, say } from '../../shell/laptop/transcript.ts';

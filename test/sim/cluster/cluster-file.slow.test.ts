@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { bootedWorld } from '../../../src/shell/boot/booted-world.ts';
-import { createGateway } from '../../../src/shell/laptop/gateway.ts';
-import { createShell } from '../../../src/shell/laptop/shell.lazy.ts';
+import { createGateway } from '../../../src/shell/laptop/gateway/gateway.ts';
+import { createShell } from '../../../src/shell/laptop/prompt/shell.lazy.ts';
 import { objectsOf } from '../../../src/sim/cluster/observe/objects.ts';
 import { type ClusterSpec, parseClusterSpec } from '../../../src/sim/cluster/world.ts';
 import type { Node } from '../../../src/sim/k8s/api/types.ts';

@@ -1,8 +1,8 @@
 /** The places where a recorded script must give the recorded answer. */
 
-import { quote } from '../../../src/shell/laptop/bash-text.ts';
-import { createGateway } from '../../../src/shell/laptop/gateway.ts';
-import { createSessionMemory } from '../../../src/shell/laptop/shell.ts';
+import { createGateway } from '../../../src/shell/laptop/gateway/gateway.ts';
+import { createSessionMemory } from '../../../src/shell/laptop/prompt/shell.ts';
+import { quote } from '../../../src/shell/laptop/text/bash-text.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import { runInContainer } from '../apps/container-shell.ts';
 import { DIRECTORY, ENVIRONMENT, isForBusybox, type Result } from './table.ts';

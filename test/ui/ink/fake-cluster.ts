@@ -1,7 +1,7 @@
 /** A small fake cluster and lesson without a simulation, for tests of the screens. */
 
 import { noLessons } from '../../../src/host/dev/no-lessons.ts';
-import { laptopPlace } from '../../../src/shell/laptop/place.ts';
+import { laptopPlace } from '../../../src/shell/laptop/terminals/place.ts';
 import type { Hop } from '../../../src/sim/cluster/observe/hops.ts';
 import type { TraceRow } from '../../../src/sim/cluster/observe/trace.ts';
 import { FAULTS } from '../../../src/sim/cluster/world.ts';

@@ -1,6 +1,6 @@
 /** The small pane of a demo's second terminal. */
 import { expect, test } from 'vitest';
-import type { RunningCommand } from '../../../src/shell/laptop/second/second-terminal.ts';
+import type { RunningCommand } from '../../../src/shell/laptop/terminals/second/second-terminal.ts';
 import { runningLines } from '../../../src/ui/ink/big-screen/running.ts';
 import type { TerminalModel } from '../../../src/ui/ink/terminal-model.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { enter } from '../../../src/lessons/start/prepare.ts';
-import { oneSlice } from '../../../src/shell/laptop/run-in-slices.ts';
+import { oneSlice } from '../../../src/shell/laptop/gateway/run-in-slices.ts';
 import { objectNamed } from '../../../src/sim/cluster/observe/objects.ts';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../src/sim/cluster/world.ts';
 import { WorldProvider } from '../../../src/ui/tutor/live-cluster/provider.ts';

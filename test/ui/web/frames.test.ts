@@ -1,7 +1,7 @@
 /** Addresses, Markdown and parts of a frame, without a browser. */
 
 import { expect, test } from 'vitest';
-import { laptopPlace } from '../../../src/shell/laptop/place.ts';
+import { laptopPlace } from '../../../src/shell/laptop/terminals/place.ts';
 import { noCluster } from '../../../src/ui/tutor/live-cluster/static-cluster.ts';
 import { createEditor } from '../../../src/ui/tutor/prompt/shell/line-editor.ts';
 import {

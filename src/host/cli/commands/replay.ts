@@ -1,7 +1,7 @@
 /** `replay`: runs a saved session again and prints its trace. */
 
 import type { FirstSession, FirstWorld } from '../../../../frozen/simulator-0.1.0.js';
-import { inSlices } from '../../../shell/laptop/run-in-slices.ts';
+import { inSlices } from '../../../shell/laptop/gateway/run-in-slices.ts';
 import { type SavedSession, withCredentials } from '../../../shell/laptop/sessions/session-text.ts';
 import { type TraceRow, traceRowsOf } from '../../../sim/cluster/observe/trace.ts';
 import { replayInPieces, SIMULATOR_ID } from '../../../sim/cluster/world.ts';

@@ -2,7 +2,7 @@
 
 import type { Platform } from '../../../platform/platform.ts';
 import { bootedWorld } from '../../../shell/boot/booted-world.ts';
-import { decisionText } from '../../../shell/laptop/decision-text.ts';
+import { decisionText } from '../../../shell/laptop/text/decision-text.ts';
 import { objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { Explanation } from '../../../sim/cluster/observe/scheduler.ts';
 import { createScheduling, type Scheduling } from '../../../sim/cluster/observe/scheduler.ts';

@@ -7,8 +7,8 @@ import { isOtherMark } from '../../../lessons/incidents/drawing/catalogue-mark.t
 import { createReferee } from '../../../lessons/incidents/referee.ts';
 import { ticketOf } from '../../../lessons/incidents/steps.ts';
 import { withinLimit } from '../../../lessons/start/time-limit.ts';
-import { createGateway } from '../../../shell/laptop/gateway.ts';
-import { createShell } from '../../../shell/laptop/shell.lazy.ts';
+import { createGateway } from '../../../shell/laptop/gateway/gateway.ts';
+import { createShell } from '../../../shell/laptop/prompt/shell.lazy.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { isRecord } from '../../../sim/lib/is-record.ts';
 import { onCallWords } from '../../../ui/tutor/modes/incident/words.ts';

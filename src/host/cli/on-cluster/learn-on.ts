@@ -7,7 +7,7 @@ import { delimiter, join } from 'node:path';
 import type { WrittenLesson } from '../../../lessons/format/lesson/lesson.ts';
 import { type RealLesson, realLessonOf } from '../../../lessons/run/real/real-lesson.ts';
 import { explainSaveProblem } from '../../../platform/save-problem.ts';
-import { quote } from '../../../shell/laptop/bash-text.ts';
+import { quote } from '../../../shell/laptop/text/bash-text.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { remove } from '../../nodejs/remove.ts';
 import { saveFile } from '../../nodejs/save-file.ts';

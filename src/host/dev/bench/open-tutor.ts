@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Device } from '../../../platform/terminal.ts';
-import { laptopPlace } from '../../../shell/laptop/place.ts';
+import { laptopPlace } from '../../../shell/laptop/terminals/place.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { mountApp } from '../../../ui/ink/mount.tsx';
 import { createTerminalApp, type TerminalApp } from '../../../ui/ink/terminal-app.ts';

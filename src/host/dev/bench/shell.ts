@@ -1,8 +1,8 @@
 /** Speed of the shell in containers, and of `why`, whose cost is mostly that of its experiments. */
 
 import { bootedWorld, readyWorld } from '../../../shell/boot/booted-world.ts';
-import { createGateway } from '../../../shell/laptop/gateway.ts';
-import { createShell } from '../../../shell/laptop/shell.ts';
+import { createGateway } from '../../../shell/laptop/gateway/gateway.ts';
+import { createShell } from '../../../shell/laptop/prompt/shell.ts';
 import { NAMED_CLUSTERS } from '../../../sim/cluster/world.ts';
 import { atMost, type Benchmark, cpuMs, median } from './benchmark.ts';
 

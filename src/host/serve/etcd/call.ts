@@ -1,7 +1,7 @@
 /** Translates a real client's gRPC call into simulated requests to an etcd member, and their responses back. */
 
-import { completed } from '../../../shell/laptop/etcd-messages/json-gateway.ts';
-import type { Rpc } from '../../../shell/laptop/etcd-messages/schema.ts';
+import { completed } from '../../../shell/laptop/network/etcd-messages/json-gateway.ts';
+import type { Rpc } from '../../../shell/laptop/network/etcd-messages/schema.ts';
 import type { EtcdMember } from '../../../sim/k8s/api/protocols/etcd-maintenance.ts';
 import { ask, type Call, type Caller, type Line, notSimulated } from './caller.ts';
 import { rememberPassword } from './passwords.ts';

@@ -1,7 +1,7 @@
 /** The client of an etcd member, and how its requests enter the simulation. */
 
-import type { GrpcError } from '../../../shell/laptop/etcd-messages/codes.ts';
-import type { Fields } from '../../../shell/laptop/etcd-messages/fields.ts';
+import type { GrpcError } from '../../../shell/laptop/network/etcd-messages/codes.ts';
+import type { Fields } from '../../../shell/laptop/network/etcd-messages/fields.ts';
 import { type EtcdError, type EtcdRequest, type EtcdResult, etcdErrors } from '../../../sim/k8s/api/protocols/etcd.ts';
 import type { ReplyEvent } from '../../../sim/kernel/events.ts';
 import type { ClientTls } from '../../../sim/kernel/io.ts';

@@ -1,6 +1,6 @@
 /** Converts a member's store into etcd's database file. @source etcd:server/storage/schema, etcd:server/storage/mvcc/revision.go */
 
-import { messageOf } from '../../../shell/laptop/etcd-messages/schema.ts';
+import { messageOf } from '../../../shell/laptop/network/etcd-messages/schema.ts';
 import type { EtcdKeyValue } from '../../../sim/k8s/api/protocols/etcd.ts';
 import type { EtcdSnapshotAuth, EtcdSnapshotBlob } from '../../../sim/k8s/api/protocols/etcd-maintenance.ts';
 import { createAuthStore, type EtcdUser, savedAuth } from '../../../sim/k8s/etcd/store/auth.ts';

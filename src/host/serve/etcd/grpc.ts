@@ -8,9 +8,9 @@ import {
   type ServerUnaryCall,
   type sendUnaryData,
 } from '@grpc/grpc-js';
-import { GRPC_CODES, type GrpcError } from '../../../shell/laptop/etcd-messages/codes.ts';
-import type { Fields } from '../../../shell/laptop/etcd-messages/fields.ts';
-import { type Rpc, rpcs } from '../../../shell/laptop/etcd-messages/schema.ts';
+import { GRPC_CODES, type GrpcError } from '../../../shell/laptop/network/etcd-messages/codes.ts';
+import type { Fields } from '../../../shell/laptop/network/etcd-messages/fields.ts';
+import { type Rpc, rpcs } from '../../../shell/laptop/network/etcd-messages/schema.ts';
 import { openCall } from './call.ts';
 import type { Caller } from './caller.ts';
 import { decode, encode } from './wire.ts';

@@ -1,7 +1,7 @@
 /** etcd's plain HTTP: the gateway, which translates gRPC messages from and to JSON, and pages such as /health. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { GrpcError } from '../../../shell/laptop/etcd-messages/codes.ts';
-import type { Fields } from '../../../shell/laptop/etcd-messages/fields.ts';
+import type { GrpcError } from '../../../shell/laptop/network/etcd-messages/codes.ts';
+import type { Fields } from '../../../shell/laptop/network/etcd-messages/fields.ts';
 import {
   GATEWAY_HEADERS,
   gatewayErrorLine,
@@ -9,8 +9,8 @@ import {
   gatewayRequest,
   gatewayText,
   isGatewayPath,
-} from '../../../shell/laptop/etcd-messages/json-gateway.ts';
-import type { Rpc } from '../../../shell/laptop/etcd-messages/schema.ts';
+} from '../../../shell/laptop/network/etcd-messages/json-gateway.ts';
+import type { Rpc } from '../../../shell/laptop/network/etcd-messages/schema.ts';
 import type { HttpRequest, HttpResponse } from '../../../sim/k8s/api/http.ts';
 import { takeBody } from '../take-body.ts';
 import { openCall } from './call.ts';

@@ -2,7 +2,7 @@
  * The passwords that real clients have set or used. The simulation keeps only fast hashes, but the database file of a snapshot needs bcrypt's.
  */
 import { hashSync } from 'bcryptjs';
-import type { Fields } from '../../../shell/laptop/etcd-messages/fields.ts';
+import type { Fields } from '../../../shell/laptop/network/etcd-messages/fields.ts';
 import { type EtcdUser, isPasswordOf } from '../../../sim/k8s/etcd/store/auth.ts';
 import type { LiveWorld } from '../live-world.ts';
 

@@ -1,6 +1,6 @@
 /** Several watches on one gRPC stream; each is a separate call in the simulation. @source etcd:server/etcdserver/api/v3rpc/watch.go */
 
-import type { Fields } from '../../../shell/laptop/etcd-messages/fields.ts';
+import type { Fields } from '../../../shell/laptop/network/etcd-messages/fields.ts';
 import { etcdErrors, type ResponseHeader, type WatchResponse } from '../../../sim/k8s/api/protocols/etcd.ts';
 import { ask, type Call, type CallEvent, type Caller, type Line } from './caller.ts';
 

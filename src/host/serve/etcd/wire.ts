@@ -1,8 +1,8 @@
 /** Converts between Protobuf and the simulation's requests and responses. */
 import { BinaryReader, BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
-import { bytesOf, textOf } from '../../../shell/laptop/etcd-messages/bytes.ts';
-import { emptyOf, type Fields, isZero, MAX_DEPTH } from '../../../shell/laptop/etcd-messages/fields.ts';
-import type { Field, Message } from '../../../shell/laptop/etcd-messages/schema.ts';
+import { bytesOf, textOf } from '../../../shell/laptop/network/etcd-messages/bytes.ts';
+import { emptyOf, type Fields, isZero, MAX_DEPTH } from '../../../shell/laptop/network/etcd-messages/fields.ts';
+import type { Field, Message } from '../../../shell/laptop/network/etcd-messages/schema.ts';
 import type { EtcdValue } from '../../../sim/k8s/api/protocols/etcd.ts';
 
 /**

@@ -5,8 +5,8 @@
 import { STATUS_CODES } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { WebSocket } from 'ws';
-import type { ParsedRequest } from '../../../shell/laptop/http/convert-request.ts';
-import { PLAIN_FORM } from '../../../shell/laptop/http/reply.ts';
+import type { ParsedRequest } from '../../../shell/laptop/network/http/convert-request.ts';
+import { PLAIN_FORM } from '../../../shell/laptop/network/http/reply.ts';
 import { answerCall } from '../answer.ts';
 import type { Response } from '../local-port.ts';
 import type { UpgradeOptions } from './upgrade.ts';

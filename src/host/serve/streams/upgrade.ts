@@ -6,8 +6,8 @@
 import { type IncomingMessage, STATUS_CODES } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { createWebSocketStream, type WebSocket, WebSocketServer } from 'ws';
-import { parseRequest } from '../../../shell/laptop/http/convert-request.ts';
-import { PLAIN_FORM, wireOf } from '../../../shell/laptop/http/reply.ts';
+import { parseRequest } from '../../../shell/laptop/network/http/convert-request.ts';
+import { PLAIN_FORM, wireOf } from '../../../shell/laptop/network/http/reply.ts';
 import { type HttpRequest, type HttpResponse, isOn } from '../../../sim/k8s/api/http.ts';
 import { badRequest, serviceUnavailable } from '../../../sim/k8s/api/status.ts';
 import type { ClientRequest, LiveWorld } from '../live-world.ts';

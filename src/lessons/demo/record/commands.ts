@@ -1,5 +1,5 @@
 /** Turns the typed lines of a sandbox into the commands of a demo, which must have the same effect in a new cluster. */
-import { INTERRUPTED } from '../../../shell/laptop/command.ts';
+import { INTERRUPTED } from '../../../shell/laptop/terminals/ctrl-c.ts';
 import type { LoggedInput, World } from '../../../sim/cluster/world.ts';
 import { allKinds, findKind } from '../../../sim/k8s/api/kinds.ts';
 import { editDistance } from '../../../sim/lib/edit-distance.ts';

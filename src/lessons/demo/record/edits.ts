@@ -1,7 +1,6 @@
 /** A demo has no person at an editor. So a saved file becomes a here-document, and `kubectl edit` becomes `kubectl patch`. */
 
 import { fileNameOf } from '../../../platform/path.ts';
-import { quote } from '../../../shell/laptop/bash-text.ts';
 import {
   filesReadIn,
   HOME,
@@ -9,7 +8,8 @@ import {
   realFilesIn,
   usesPrivateFile,
 } from '../../../shell/laptop/home/real-files.ts';
-import { isOnMachine, type ShellPlace } from '../../../shell/laptop/place.ts';
+import { isOnMachine, type ShellPlace } from '../../../shell/laptop/terminals/place.ts';
+import { quote } from '../../../shell/laptop/text/bash-text.ts';
 import { apiRequestOf } from '../../../shell/why/origins/changes.ts';
 import type { LoggedInput, World } from '../../../sim/cluster/world.ts';
 import { isUndoable } from '../../run/rewinds.ts';

@@ -1,7 +1,7 @@
 /** A pod gets another random name in each run. So a demo looks the pod up offstage, by its labels and its node, and uses a variable. */
 
-import { quote } from '../../../shell/laptop/bash-text.ts';
-import { isOnMachine } from '../../../shell/laptop/place.ts';
+import { isOnMachine } from '../../../shell/laptop/terminals/place.ts';
+import { quote } from '../../../shell/laptop/text/bash-text.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';
 import { text } from '../../../sim/lib/fields.ts';
 import type { Entry, TypedLine } from './typed-lines.ts';

@@ -1,5 +1,5 @@
 /** What the sandbox keeps of each typed line, so that it can write a demo later. */
-import type { ShellPlace } from '../../../shell/laptop/place.ts';
+import type { ShellPlace } from '../../../shell/laptop/terminals/place.ts';
 import { objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';

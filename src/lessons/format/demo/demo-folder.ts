@@ -1,7 +1,7 @@
 /** Opens the folder whose files the commands of a demo use. */
 import type { Files } from '../../../platform/files.ts';
 import type { ReadOnlyFolder } from '../../../platform/shared-folder.ts';
-import { createGateway } from '../../../shell/laptop/gateway.ts';
+import { createGateway } from '../../../shell/laptop/gateway/gateway.ts';
 import { FolderCopy } from '../../../shell/laptop/home/folder-copy.ts';
 import { LaptopHome } from '../../../shell/laptop/home/laptop-home.ts';
 import type { World } from '../../../sim/cluster/world.ts';

@@ -1,5 +1,5 @@
 /** Finds where the author of a Markdown file presses Ctrl-C: at a `^C` in a block, and before Killercoda's `{{exec interrupt}}`. */
-import { CTRL_C } from '../../../shell/laptop/second/ctrl-c.ts';
+import { CTRL_C } from '../../../shell/laptop/terminals/ctrl-c.ts';
 import { blocksIn } from './code-blocks.ts';
 import type { Piece } from './pieces.ts';
 

@@ -2,7 +2,7 @@
 
 import type { ScriptLogEntry } from '../../../shell/laptop/background/script-log.ts';
 import type { ProgramLogs, ScriptState } from '../../../shell/laptop/background/supervised.ts';
-import type { Gateway } from '../../../shell/laptop/gateway.ts';
+import type { Gateway } from '../../../shell/laptop/gateway/gateway.ts';
 import type { Fault, World } from '../../../sim/cluster/world.ts';
 import type { LocalizedText } from '../../texts/localized-text.ts';
 import type { Goal, Hint } from '../task/goal.ts';

@@ -1,7 +1,7 @@
 /** A line `{{explain COMPONENT PART}}` in a lesson's text stands for that part of what the command `explain` says. */
 
-import { ACCOUNT_PARTS, COMPONENTS, componentCalled } from '../../../shell/laptop/accounts/accounts.ts';
-import { accountsIn } from '../../../shell/laptop/accounts/words.ts';
+import { ACCOUNT_PARTS, COMPONENTS, componentCalled } from '../../../shell/laptop/text/accounts/accounts.ts';
+import { accountsIn } from '../../../shell/laptop/text/accounts/words.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 
 export function withIncludedText(markdown: string, language: Language, complain: (message: string) => void): string {

@@ -1,6 +1,6 @@
 /** Puts a copy of the cluster through the events that production meets sooner or later, step by step, and reports the first failure. */
 
-import { createGateway } from '../../../shell/laptop/gateway.ts';
+import { createGateway } from '../../../shell/laptop/gateway/gateway.ts';
 import { isTrue } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';

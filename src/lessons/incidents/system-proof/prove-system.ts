@@ -2,7 +2,7 @@
 
 import type { Files } from '../../../platform/files.ts';
 import { InputError } from '../../../platform/input-error.ts';
-import { quote } from '../../../shell/laptop/bash-text.ts';
+import { quote } from '../../../shell/laptop/text/bash-text.ts';
 import { objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';

@@ -1,6 +1,6 @@
 /** Runs the script that sets up a system, and finds the lines that fail. The script goes on after them, as it does for an incident. */
-import { createGateway } from '../../../shell/laptop/gateway.ts';
-import { createShell } from '../../../shell/laptop/shell.lazy.ts';
+import { createGateway } from '../../../shell/laptop/gateway/gateway.ts';
+import { createShell } from '../../../shell/laptop/prompt/shell.lazy.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { withinLimit } from '../../start/time-limit.ts';
 import type { System } from '../incident.ts';

@@ -1,7 +1,7 @@
 /** Repairs that a colleague would reject, derived from a cause, its system and its cure. The judge must refuse each, unless the cause declares it right. */
 
 import type { Files } from '../../../platform/files.ts';
-import { quote } from '../../../shell/laptop/bash-text.ts';
+import { quote } from '../../../shell/laptop/text/bash-text.ts';
 import { fileOn, pathsOn } from '../../../sim/cluster/observe/machines.ts';
 import { objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';

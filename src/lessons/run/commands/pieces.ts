@@ -1,6 +1,7 @@
 /** Divides the commands of a step into the pieces that a learner may type one by one, and tries them in a copy of the cluster. */
-import { INTERRUPTED } from '../../../shell/laptop/command.ts';
-import { splitLine } from '../../../shell/laptop/shell.lazy.ts';
+
+import { splitLine } from '../../../shell/laptop/prompt/shell.lazy.ts';
+import { INTERRUPTED } from '../../../shell/laptop/terminals/ctrl-c.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { Lesson } from '../../format/lesson/lesson.ts';
 import { solutionAt, stepsBetween, taskFor } from '../../format/lesson/tasks.ts';

@@ -5,7 +5,7 @@
  * A line that brings about what the next step assumes makes the step's changes needless. A learner who follows the text costs no copy.
  */
 
-import { haveCommonCall, splitLine } from '../../../shell/laptop/shell.lazy.ts';
+import { haveCommonCall, splitLine } from '../../../shell/laptop/prompt/shell.lazy.ts';
 import { isTooLargeToFork } from '../../../shell/why/finding.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { SECOND } from '../../../sim/lib/units.ts';

@@ -1,5 +1,5 @@
 /** Tells the shell which blocks of a demo are files at a step. Whatever plays a step calls it before the step's commands. */
-import type { Shell } from '../../../shell/laptop/shell.ts';
+import type { Shell } from '../../../shell/laptop/prompt/shell.ts';
 import type { Lesson } from '../../format/lesson/lesson.ts';
 
 export function offerBlockFiles(shell: Pick<Shell, 'home'>, { demo, steps }: Lesson, index: number): void {

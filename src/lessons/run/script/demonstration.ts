@@ -1,6 +1,6 @@
 /** The commands an expert types at each step of a lesson, for demonstrations. */
 
-import { hasScriptEnded } from '../../../shell/laptop/script-end.ts';
+import { hasScriptEnded } from '../../../shell/laptop/prompt/script-end.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import type { Lesson } from '../../format/lesson/lesson.ts';
 import { solutionAt, stepsBetween, taskFor } from '../../format/lesson/tasks.ts';

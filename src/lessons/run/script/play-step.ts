@@ -1,6 +1,6 @@
 /** Plays a step of a lesson's script. A talk and a run without a screen both follow `playLines`, so their simulated times are the same. */
 import { advanceInPieces } from '../../../shell/boot/booted-world.ts';
-import { hasScriptEnded } from '../../../shell/laptop/script-end.ts';
+import { hasScriptEnded } from '../../../shell/laptop/prompt/script-end.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { Lesson } from '../../format/lesson/lesson.ts';
 import type { Prepared } from '../../start/prepare.ts';

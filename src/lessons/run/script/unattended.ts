@@ -1,10 +1,10 @@
 /** Runs a line of a script when no person can press Ctrl-C or answer a question. Every player uses it, so no command can hang one. */
 
 import { anySignal } from '../../../platform/any-signal.ts';
-import { CLEAR_SCREEN, type Write } from '../../../shell/laptop/clean-text.ts';
-import type { Gateway } from '../../../shell/laptop/gateway.ts';
-import { isInPod } from '../../../shell/laptop/place.ts';
-import type { Shell } from '../../../shell/laptop/shell.ts';
+import type { Gateway } from '../../../shell/laptop/gateway/gateway.ts';
+import type { Shell } from '../../../shell/laptop/prompt/shell.ts';
+import { isInPod } from '../../../shell/laptop/terminals/place.ts';
+import { CLEAR_SCREEN, type Write } from '../../../shell/laptop/text/clean-text.ts';
 import { limitEndless } from '../../start/time-limit.ts';
 import { withRepeatsFolded } from '../../texts/repeats.ts';
 

@@ -1,6 +1,6 @@
 /** Commands that take the learner's work back where `undo` cannot, as after an exam. They are only candidates: try them in a copy. */
 
-import { quote } from '../../../shell/laptop/bash-text.ts';
+import { quote } from '../../../shell/laptop/text/bash-text.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { REVISION } from '../../../sim/k8s/api/deployment-annotations.ts';
 import { LAST_APPLIED } from '../../../sim/k8s/api/managed-fields/apply.ts';

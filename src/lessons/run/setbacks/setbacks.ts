@@ -1,5 +1,5 @@
 /** Follows one task of a run: what the learner has lost, which solution still works, and how far `undo` must go back. */
-import { isOnMachine, isSamePlace, laptopPlace } from '../../../shell/laptop/place.ts';
+import { isOnMachine, isSamePlace, laptopPlace } from '../../../shell/laptop/terminals/place.ts';
 import { isCacheWrite, isChange, type World } from '../../../sim/cluster/world.ts';
 import { hasGoals, type LessonTask, stepsBetween, tasksOf } from '../../format/lesson/tasks.ts';
 import type { Fix } from '../../format/task/task.ts';

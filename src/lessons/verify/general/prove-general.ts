@@ -2,7 +2,7 @@
  * The checks that no author has to write: each general wrong fix is refused, remarked on or declared right; each solution takes no short cut, and
  * also passes with other spellings, but not with an absurd value. Lessons, exam tasks and exercises share them.
  */
-import { quote } from '../../../shell/laptop/bash-text.ts';
+import { quote } from '../../../shell/laptop/text/bash-text.ts';
 import { fileOn } from '../../../sim/cluster/observe/machines.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { SECOND } from '../../../sim/lib/units.ts';

@@ -1,7 +1,8 @@
 /** Varies the commands of a step: each line is typed another way with the same effect. `respell.ts` does that for the objects that a line sends. */
-import { quote } from '../../../shell/laptop/bash-text.ts';
+
 import { type Call, EXPANSION, wordsOfCall } from '../../../shell/laptop/canonical/call.ts';
 import { canonicalLine, splitLine } from '../../../shell/laptop/canonical/line.ts';
+import { quote } from '../../../shell/laptop/text/bash-text.ts';
 import { findKind } from '../../../sim/k8s/api/kinds.ts';
 import { compareText } from '../../../sim/lib/fields.ts';
 import { parseScript } from '../../../sim/sh/parse/parse.ts';

@@ -1,6 +1,6 @@
 /** Writes the general wrong fixes for a task, as commands. Each is tried only where the task's solution suggests that it may work. */
 
-import { quote } from '../../../shell/laptop/bash-text.ts';
+import { quote } from '../../../shell/laptop/text/bash-text.ts';
 import { fileOn } from '../../../sim/cluster/observe/machines.ts';
 import { isTrue, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { KernelState } from '../../../sim/cluster/world.ts';

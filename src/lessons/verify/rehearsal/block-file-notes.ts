@@ -1,5 +1,5 @@
 /** Names the blocks of a demo whose file is not what the author may expect. */
-import type { Shell } from '../../../shell/laptop/shell.ts';
+import type { Shell } from '../../../shell/laptop/prompt/shell.ts';
 import { aboutBlock } from '../../format/demo/block-words.ts';
 import type { Lesson } from '../../format/lesson/lesson.ts';
 import type { Warning } from './places.ts';

@@ -1,9 +1,9 @@
 /** Says what has gone wrong with one command of a rehearsal. It quotes only errors, because output may be the text of a private file. */
 
-import { INTERRUPTED } from '../../../shell/laptop/command.ts';
-import { isInPod } from '../../../shell/laptop/place.ts';
-import type { EndedCommand } from '../../../shell/laptop/session-memory.ts';
-import type { Shell } from '../../../shell/laptop/shell.ts';
+import type { EndedCommand } from '../../../shell/laptop/context/session-memory.ts';
+import type { Shell } from '../../../shell/laptop/prompt/shell.ts';
+import { INTERRUPTED } from '../../../shell/laptop/terminals/ctrl-c.ts';
+import { isInPod } from '../../../shell/laptop/terminals/place.ts';
 import { limitIn } from '../../../sim/lib/limit.ts';
 import { opensEditor } from '../../run/script/demonstration.ts';
 import type { Typed } from '../../run/script/type-line.ts';

@@ -1,6 +1,6 @@
 /** Keeps secrets out of a rehearsal's warnings, which often end up in the log of a CI job. */
 
-import { fileList } from '../../../shell/laptop/home/name-list.ts';
+import { fileList } from '../../../shell/laptop/text/name-list.ts';
 import type { SecretValue } from '../../demo/secret-values.ts';
 import type { Place, Warning } from './places.ts';
 import { inBoth } from './words.ts';

@@ -5,8 +5,8 @@
 
 import type { Files } from '../../../platform/files.ts';
 import { joinPath } from '../../../platform/path.ts';
-import { hasScriptEnded } from '../../../shell/laptop/script-end.ts';
-import type { ScriptResult } from '../../../shell/laptop/shell.ts';
+import { hasScriptEnded } from '../../../shell/laptop/prompt/script-end.ts';
+import type { ScriptResult } from '../../../shell/laptop/prompt/shell.ts';
 import type { LoggedInput } from '../../../sim/cluster/world.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';
 import { LANGUAGES, type Language } from '../../../sim/lib/language.ts';

@@ -1,6 +1,6 @@
 /** Finds the commands that fail in a demo's second terminal, after their own line has gone well. */
-import { conflicts } from '../../../shell/laptop/second/conflicts.ts';
-import type { FailedCommand, SecondTerminal } from '../../../shell/laptop/second/second-terminal.ts';
+import { conflicts } from '../../../shell/laptop/terminals/second/conflicts.ts';
+import type { FailedCommand, SecondTerminal } from '../../../shell/laptop/terminals/second/second-terminal.ts';
 import { nameOf } from '../../texts/quoted.ts';
 import type { Place, Warning } from './places.ts';
 import { inBoth } from './words.ts';

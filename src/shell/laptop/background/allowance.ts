@@ -1,6 +1,6 @@
 /** Notices when a script does far more in a short time than any sensible one. It counts in the cluster's time, so the verdict is the same on any machine. */
 import { SECOND } from '../../../sim/lib/units.ts';
-import type { Effort } from './background.ts';
+import type { Effort } from '../gateway/background.ts';
 
 /** `output` counts characters, and `request` is for a program whose commands we cannot see. */
 export type Excess = Effort | 'output' | 'request';

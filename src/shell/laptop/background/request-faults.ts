@@ -1,6 +1,6 @@
 /** What a trial does to the requests of its programs: one of them fails, or the events of a watch come late. */
 import { type HttpRequest, isOn } from '../../../sim/k8s/api/http.ts';
-import type { LoggedRequest } from './logged-request.ts';
+import type { LoggedRequest } from '../gateway/logged-request.ts';
 
 export type Access = 'read' | 'write';
 

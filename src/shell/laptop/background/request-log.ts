@@ -1,11 +1,12 @@
 /** The requests that some programs send, with their answers. A trial counts and quotes them. */
+
 import { type HttpRequest, type HttpResponse, isOn } from '../../../sim/k8s/api/http.ts';
 import { parseApiPath, type ResourcePath } from '../../../sim/k8s/api/path.ts';
 import { serviceUnavailable } from '../../../sim/k8s/api/status.ts';
 import type { CallResult } from '../../../sim/k8s/kubectl/connection.ts';
 import { at, text } from '../../../sim/lib/fields.ts';
-import { cleanText } from '../clean-text.ts';
-import { isLeaderLease, type LoggedRequest } from './logged-request.ts';
+import { isLeaderLease, type LoggedRequest, type SentRequest } from '../gateway/logged-request.ts';
+import { cleanText } from '../text/clean-text.ts';
 import { RequestFaults } from './request-faults.ts';
 
 const MAX_ENTRIES = 200;
@@ -13,17 +14,6 @@ const SELECTORS = ['labelSelector', 'fieldSelector'];
 /** Client libraries write these beside the program's own work. */
 const ROUTINE = ['events', 'leases'];
 const UNAVAILABLE: HttpResponse = { status: 503, body: serviceUnavailable('the server cannot answer right now') };
-
-/** What the sender of a request must do for the log. */
-export interface SentRequest {
-  readonly logged?: LoggedRequest;
-  /** If set, this is the answer, and the request must not reach the cluster. */
-  readonly refusal?: HttpResponse;
-  /** When the sender may get a piece of the answer that has come now. It must keep their order. */
-  dueUs(nowUs: number): number;
-  /** Without a result, the sender has closed the request. The first call counts. */
-  end(result?: CallResult): void;
-}
 
 /** A program has asked for a Lease again and again, and none of the programs has written one meanwhile. */
 export interface LeaseWait {

@@ -1,5 +1,5 @@
 /** The last lines that some scripts have printed, and what has happened to them. */
-import { cleanText } from '../clean-text.ts';
+import { cleanText } from '../text/clean-text.ts';
 import type { Excess } from './allowance.ts';
 
 const MAX_ENTRIES = 200;

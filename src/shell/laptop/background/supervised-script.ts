@@ -1,12 +1,13 @@
 /** Keeps a bash script running on a machine, as systemd would: it is started again ten seconds after it ends, and when its machine is back. */
 import type { Input, TypedCommand } from '../../../sim/cluster/world.ts';
-import { quote } from '../bash-text.ts';
-import type { Gateway } from '../gateway.ts';
-import type { MachineShell } from '../machine/shell.ts';
-import { createSessionMemory, userOn } from '../shell.lazy.ts';
+import type { MachineShell } from '../context/machine-shell.ts';
+import type { Background } from '../gateway/background.ts';
+import type { Gateway } from '../gateway/gateway.ts';
+import type { SentRequest } from '../gateway/logged-request.ts';
+import { createSessionMemory, userOn } from '../prompt/shell.lazy.ts';
+import { quote } from '../text/bash-text.ts';
 import { Allowance, type Excess } from './allowance.ts';
-import type { Background } from './background.ts';
-import { requestContains, type SentRequest } from './request-log.ts';
+import { requestContains } from './request-log.ts';
 import { lineSplitter, nameOfCopy, type ScriptEvent } from './script-log.ts';
 import { ARRIVAL_US, type ProgramLogs, RESTART_US, type ScriptState, type Supervised } from './supervised.ts';
 

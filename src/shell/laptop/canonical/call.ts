@@ -1,7 +1,7 @@
 /** One run of a program, in the form that all its spellings share. */
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';
 import { compareText } from '../../../sim/lib/fields.ts';
-import { quote } from '../bash-text.ts';
+import { quote } from '../text/bash-text.ts';
 
 /** The flag's first name in its program's table, with the dashes. A switch has no value. */
 export type Flag = readonly [name: string, value?: string];

@@ -13,8 +13,8 @@ import type {
   WordNode,
   WordPart,
 } from '../../../sim/sh/parse/tree.ts';
-import { quote } from '../bash-text.ts';
-import { ALIASES } from '../bashrc.ts';
+import { ALIASES } from '../machine/bashrc.ts';
+import { quote } from '../text/bash-text.ts';
 import { type Call, EXPANSION, plainPath, type Surroundings, wordsOfCall } from './call.ts';
 import { programCall } from './program-call.ts';
 

@@ -2,7 +2,8 @@
 
 import { formatDate } from '../../../sim/lib/time/strftime.ts';
 import { parseDuration } from '../../../sim/lib/time/time.ts';
-import { fail, INTERRUPTED, type ShellCommand } from '../command.ts';
+import { fail, type ShellCommand } from '../context/command.ts';
+import { INTERRUPTED } from '../terminals/ctrl-c.ts';
 
 /** Converts `30`, `30s`, `1.5m`, `2h` or `1m30s` to milliseconds. @returns undefined if it is not a duration */
 export function durationMs(text: string): number | undefined {

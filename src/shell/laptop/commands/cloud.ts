@@ -6,8 +6,8 @@ import { quoteRegex } from '../../../sim/lib/regex/quote.ts';
 import { steadyRegex } from '../../../sim/lib/regex/steady-regex.ts';
 import { columns } from '../../../sim/lib/text-columns.ts';
 import { parseUrl } from '../../../sim/sh/tools/network/http-messages.ts';
-import { type CommandIo, fail, type ShellCommand } from '../command.ts';
-import { fetchUrl } from '../http-fetch.ts';
+import { type CommandIo, fail, type ShellCommand } from '../context/command.ts';
+import { fetchUrl } from './shared/http-fetch.ts';
 
 const USAGE = `Usage: cloud COLLECTION COMMAND [ARGUMENTS] [-o json]
 

@@ -1,7 +1,7 @@
 /** Cluster components started at a node's prompt instead of by systemd: each runs in the foreground until it ends or Ctrl-C stops it. */
 import { helpFor } from '../../../sim/kernel/processes.ts';
-import { type CommandIo, fail, type ShellCommand } from '../command.ts';
-import { machineOf, stateOf } from '../machine-state.ts';
+import { type CommandIo, fail, type ShellCommand } from '../context/command.ts';
+import { machineOf, stateOf } from '../context/machine-state.ts';
 import { versionOf } from './kubeadm/installed.ts';
 
 const NAMES = ['kubelet', 'kube-proxy', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'];

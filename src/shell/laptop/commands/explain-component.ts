@@ -1,9 +1,10 @@
 /** `explain kubelet`: the account of a component, with the flags that it has in this cluster. */
-import { ACCOUNT_PARTS, type Component } from '../accounts/accounts.ts';
-import { accountsIn } from '../accounts/words.ts';
-import type { CommandIo } from '../command.ts';
-import { stateOf } from '../machine-state.ts';
-import { ownWords } from '../own-words.ts';
+
+import type { CommandIo } from '../context/command.ts';
+import { stateOf } from '../context/machine-state.ts';
+import { ACCOUNT_PARTS, type Component } from '../text/accounts/accounts.ts';
+import { accountsIn } from '../text/accounts/words.ts';
+import { ownWords } from '../text/own-words.ts';
 
 const LINE_WIDTH = 76;
 

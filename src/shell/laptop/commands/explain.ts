@@ -8,14 +8,14 @@ import { allKinds, findKind } from '../../../sim/k8s/api/kinds.ts';
 import { editDistance } from '../../../sim/lib/edit-distance.ts';
 import { whyWords } from '../../why/print/words.ts';
 import { allRetired, describeRetired, type Retired, retiredByTopic, retiredCalled } from '../../why/then-and-now.ts';
-import { COMPONENTS, componentCalled } from '../accounts/accounts.ts';
-import { type CommandIo, fail, type ShellCommand } from '../command.ts';
-import { decisionText } from '../decision-text.ts';
-import { stateOf } from '../machine-state.ts';
-import { ownWords } from '../own-words.ts';
+import { type CommandIo, fail, type ShellCommand } from '../context/command.ts';
+import { stateOf } from '../context/machine-state.ts';
+import { COMPONENTS, componentCalled } from '../text/accounts/accounts.ts';
+import { decisionText } from '../text/decision-text.ts';
+import { ownWords } from '../text/own-words.ts';
 import { explainComponent } from './explain-component.ts';
-import { splitNamespace } from './namespace-flag.ts';
-import { usageLine } from './own-help.ts';
+import { splitNamespace } from './shared/namespace-flag.ts';
+import { usageLine } from './shared/own-help.ts';
 import { moment } from './trace.ts';
 
 export const explain: ShellCommand = {

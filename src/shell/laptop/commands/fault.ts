@@ -5,11 +5,11 @@ import { nextFaultWord } from '../../../sim/cluster/faults/choices.ts';
 import type { FaultField } from '../../../sim/cluster/faults/define.ts';
 import { describeFault, FAULTS, type Fault, isLasting, usageOf } from '../../../sim/cluster/faults/faults.ts';
 import { columns } from '../../../sim/lib/text-columns.ts';
-import { type CommandIo, fail, type ShellCommand } from '../command.ts';
-import { stateOf } from '../machine-state.ts';
-import { ownWords } from '../own-words.ts';
-import { brokenByHand } from '../session-memory.ts';
-import { usageLine } from './own-help.ts';
+import { type CommandIo, fail, type ShellCommand } from '../context/command.ts';
+import { stateOf } from '../context/machine-state.ts';
+import { brokenByHand } from '../context/session-memory.ts';
+import { ownWords } from '../text/own-words.ts';
+import { usageLine } from './shared/own-help.ts';
 
 export const fault: ShellCommand = {
   name: 'fault',

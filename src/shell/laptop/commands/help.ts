@@ -1,8 +1,8 @@
 /** `help`, `history`, and the message for real programs that are not simulated, instead of "command not found". */
 import { columns } from '../../../sim/lib/text-columns.ts';
-import { quote } from '../bash-text.ts';
-import { type CommandIo, notSimulated, type ShellCommand } from '../command.ts';
-import { ownWords } from '../own-words.ts';
+import { type CommandIo, notSimulated, type ShellCommand } from '../context/command.ts';
+import { quote } from '../text/bash-text.ts';
+import { ownWords } from '../text/own-words.ts';
 import { helpRows } from './help-words.ts';
 
 const help: ShellCommand = {

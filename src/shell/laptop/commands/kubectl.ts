@@ -7,16 +7,16 @@ import { Interrupted, KubectlError, RawExit } from '../../../sim/k8s/kubectl/err
 import { runKubectl, unknownCommandIn } from '../../../sim/k8s/kubectl/kubectl.ts';
 import { textOf } from '../../../sim/lib/bytes.ts';
 import { resolvePath } from '../../../sim/lib/paths.ts';
-import { connectToApi } from '../api-connection.ts';
-import { quote } from '../bash-text.ts';
-import type { CommandIo, ShellCommand } from '../command.ts';
-import { withNodeCommands } from '../node-commands.ts';
-import { asTask, perform } from '../perform.ts';
-import type { PodTerminal } from '../pod-terminal.ts';
-import { editorOf, runEditor } from '../run-editor.ts';
-import { absentDownload, knownUrl } from '../urls/known-urls.ts';
+import type { CommandIo, ShellCommand } from '../context/command.ts';
+import { asTask, perform } from '../gateway/perform.ts';
+import { connectToApi } from '../network/api-connection.ts';
+import { absentDownload, knownUrl } from '../network/urls/known-urls.ts';
+import type { PodTerminal } from '../terminals/pod-terminal.ts';
+import { quote } from '../text/bash-text.ts';
 import { withEtcdTools } from './etcdctl/in-container.ts';
 import { versionOf } from './kubeadm/installed.ts';
+import { withNodeCommands } from './node-commands.ts';
+import { editorOf, runEditor } from './shared/run-editor.ts';
 
 export const kubectl: ShellCommand = {
   name: 'kubectl',

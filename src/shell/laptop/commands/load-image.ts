@@ -3,8 +3,8 @@
 import { isKnownImage, STAND_IN_LIST, standInListOf } from '../../../sim/cluster/observe/images.ts';
 import { registryIn } from '../../../sim/cluster/world.ts';
 import { formatImageReference, parseImageReference } from '../../../sim/k8s/api/pods/image-reference.ts';
-import { type CommandIo, notSimulated } from '../command.ts';
-import { ownWords } from '../own-words.ts';
+import { type CommandIo, notSimulated } from '../context/command.ts';
+import { ownWords } from '../text/own-words.ts';
 import { CrictlError, callRuntime } from './crictl/client.ts';
 
 /** Elsewhere, a stand-in would cure the wrong image of a lesson. @returns the exit status, if the command is refused */

@@ -6,11 +6,11 @@ import { HOSTNAME_FILE, hostnameOf } from '../../../sim/kernel/hosts.ts';
 import { isUtf16, textOf, withoutByteOrderMark } from '../../../sim/lib/bytes.ts';
 import { ignoredNotices, type Support } from '../../../sim/lib/flags/support.ts';
 import { parentOf, resolvePath } from '../../../sim/lib/paths.ts';
-import { type CommandIo, fail, notSimulated, type ShellCommand } from '../command.ts';
-import { nameList } from '../home/name-list.ts';
-import { machineOf } from '../machine-state.ts';
-import { ownWords } from '../own-words.ts';
-import { commandFlags } from './command-flags.ts';
+import { type CommandIo, fail, notSimulated, type ShellCommand } from '../context/command.ts';
+import { machineOf } from '../context/machine-state.ts';
+import { nameList } from '../text/name-list.ts';
+import { ownWords } from '../text/own-words.ts';
+import { commandFlags } from './shared/command-flags.ts';
 
 export const HOSTNAMECTL_FLAGS: Support = {
   works: '--static -h|--help',

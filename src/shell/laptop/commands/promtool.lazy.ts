@@ -3,8 +3,8 @@
 import { queryAnswer, promtool as work } from '../../../sim/addons/prometheus/promtool.ts';
 import { resolvePath } from '../../../sim/lib/paths.ts';
 import { parseUrl } from '../../../sim/sh/tools/network/http-messages.ts';
-import type { CommandIo } from '../command.ts';
-import { fetchUrl } from '../http-fetch.ts';
+import type { CommandIo } from '../context/command.ts';
+import { fetchUrl } from './shared/http-fetch.ts';
 
 export async function runPromtool(args: readonly string[], io: CommandIo): Promise<number> {
   const running = work(args);

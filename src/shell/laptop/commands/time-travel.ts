@@ -1,13 +1,14 @@
 /** `rewind`, `fork` and `share`: go back in time, try something in a copy, and export the session. */
 
-import { quote } from '../bash-text.ts';
-import { type CommandIo, fail, INTERRUPTED, type ShellCommand } from '../command.ts';
-import { createGateway } from '../gateway.ts';
-import { isYes, ownWords } from '../own-words.ts';
+import { type CommandIo, fail, type ShellCommand } from '../context/command.ts';
+import { createGateway } from '../gateway/gateway.ts';
 import { sessionToText } from '../sessions/session-text.ts';
 import { describeRevealed, needsConsent, sharedSession } from '../sessions/shared-session.ts';
+import { INTERRUPTED } from '../terminals/ctrl-c.ts';
+import { quote } from '../text/bash-text.ts';
+import { isYes, ownWords } from '../text/own-words.ts';
 import { durationMs } from './clock.ts';
-import { helpText } from './own-help.ts';
+import { helpText } from './shared/own-help.ts';
 
 const rewind: ShellCommand = {
   name: 'rewind',

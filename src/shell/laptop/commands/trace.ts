@@ -7,8 +7,8 @@ import { failureOf } from '../../../sim/linux/network/failure.ts';
 import { failureText, hopText } from '../../../sim/linux/network/hop-text.ts';
 import { lookingView } from '../../../sim/linux/network/looking.ts';
 import { type Departure, route as followPacket } from '../../../sim/linux/network/network.ts';
-import { type CommandIo, fail, type ShellCommand } from '../command.ts';
-import { usageLine } from './own-help.ts';
+import { type CommandIo, fail, type ShellCommand } from '../context/command.ts';
+import { usageLine } from './shared/own-help.ts';
 
 const DEFAULT_ROWS = 30;
 const YOU: Bilingual<string> = { en: 'you', es: 'tú' };

@@ -9,8 +9,9 @@ import { whyWords } from '../../why/print/words.ts';
 import type { WhyWords } from '../../why/print/words-en.ts';
 import { looksLikeUrl, requestOfUrl } from '../../why/requests/url.ts';
 import { type Answer, why, whyAnything, whyRequest } from '../../why/why.ts';
-import { type CommandIo, INTERRUPTED } from '../command.ts';
-import { splitNamespace } from './namespace-flag.ts';
+import type { CommandIo } from '../context/command.ts';
+import { INTERRUPTED } from '../terminals/ctrl-c.ts';
+import { splitNamespace } from './shared/namespace-flag.ts';
 import { moment } from './trace.ts';
 
 interface Options {

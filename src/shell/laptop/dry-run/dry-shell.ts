@@ -13,7 +13,7 @@ import type { Commands, SimpleTool, Tool } from '../../../sim/sh/tool.ts';
 import { tput } from '../../../sim/sh/tools/system/tput.ts';
 import { unescaped } from '../../../sim/sh/tools/text/escapes.ts';
 import { SHARED_COMMANDS } from '../../../sim/sh/tools/tools.ts';
-import { withoutEscapes } from '../clean-text.ts';
+import { withoutEscapes } from '../text/clean-text.ts';
 
 export interface DryResult {
   /** The shell afterwards. */

@@ -8,7 +8,7 @@ import { declaration } from '../../../sim/sh/expansion/variable-text.ts';
 import { restoreVariable, saveVariable } from '../../../sim/sh/expansion/variables.ts';
 import { functionText } from '../../../sim/sh/interpreter/function-text.ts';
 import { type Task, withoutEntry, withoutName } from '../../../sim/sh/task.ts';
-import { quote } from '../bash-text.ts';
+import { quote } from '../text/bash-text.ts';
 import { COLLECT, copyOf, type DryResult, DryShell, scriptTask } from './dry-shell.ts';
 import { assignedIn, callsIn, localsIn, readIn } from './names.ts';
 

@@ -7,7 +7,7 @@ import type { Input } from '../../../sim/cluster/world.ts';
 import { hashText } from '../../../sim/kernel/hash.ts';
 import { hostOf } from '../../../sim/kernel/hosts.ts';
 import { resolvePath } from '../../../sim/lib/paths.ts';
-import type { Gateway } from '../gateway.ts';
+import type { Gateway } from '../gateway/gateway.ts';
 import type { LaptopHome } from './laptop-home.ts';
 import { BLOCK_COMMAND, HOME, injectCopy } from './real-files.ts';
 

@@ -8,12 +8,13 @@ import {
   unknownRepositoryOf,
 } from '../../../sim/cluster/observe/images.ts';
 import { withoutByteOrderMark } from '../../../sim/lib/bytes.ts';
-import { cleanText } from '../clean-text.ts';
-import type { Gateway } from '../gateway.ts';
-import { ownWords } from '../own-words.ts';
-import type { SessionMemory } from '../session-memory.ts';
+import type { Language } from '../../../sim/lib/language.ts';
+import type { Gateway } from '../gateway/gateway.ts';
+import { cleanText } from '../text/clean-text.ts';
+import { nameList } from '../text/name-list.ts';
+import { ownWords } from '../text/own-words.ts';
 import { describeFolderNotice, FolderReader } from './folder-reader.ts';
-import { nameList } from './name-list.ts';
+import type { LaptopHome } from './laptop-home.ts';
 import { addToList, HOME, injectCopy, isFolderCopy, isListed } from './real-files.ts';
 
 /** Each name is compared with the whole catalogue. */
@@ -23,7 +24,11 @@ const MAX_NAMED = 3;
 const IMAGE =
   /(?:(?:^[ \t-]*|[{,] ?)"?(?:image|repository|newName)"?: *|--image[= ])["']?([a-z\d][\w./:@-]{1,250})(?=["',}]|\s*(?:$|[;|&>)])|\s+[#\\-])/gm;
 
-type Memory = Pick<SessionMemory, 'home' | 'language'>;
+/** What a copy needs of the session's memory. */
+interface Memory {
+  readonly home: LaptopHome;
+  readonly language: () => Language;
+}
 
 export class FolderCopy {
   readonly #gateway: Gateway;

@@ -10,7 +10,7 @@ import {
 } from '../../../platform/shared-folder.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { isWithin } from '../../../sim/lib/paths.ts';
-import { nameList } from './name-list.ts';
+import { nameList } from '../text/name-list.ts';
 
 export type FolderNotice =
   | { readonly kind: 'unread'; readonly problem: FolderProblem }

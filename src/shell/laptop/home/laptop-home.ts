@@ -4,11 +4,11 @@ import type { Input, World } from '../../../sim/cluster/world.ts';
 import { contentPath } from '../../../sim/kernel/files/hard-links.ts';
 import { hostOf } from '../../../sim/kernel/hosts.ts';
 import type { Host } from '../../../sim/kernel/state.ts';
-import type { Gateway } from '../gateway.ts';
-import { usualMode } from '../machine/disk.ts';
+import type { Gateway } from '../gateway/gateway.ts';
 import { BlockFiles } from './block-files.ts';
 import { PrivateFiles } from './private-files.ts';
 import { addToList, HOME, injectCopy, isFolderCopy, isListed, markAsUnread } from './real-files.ts';
+import { usualMode } from './usual-mode.ts';
 
 const host = 'laptop';
 

@@ -1,7 +1,7 @@
 /** Records which of the user's files a world may reveal. The lists are files on the laptop, so they are saved and rewound with the world. */
 import { isHidden } from '../../../platform/shared-folder.ts';
 import type { Input, LoggedInput, World } from '../../../sim/cluster/world.ts';
-import type { Gateway } from '../gateway.ts';
+import type { Gateway } from '../gateway/gateway.ts';
 
 export const HOME = '/root/';
 const host = 'laptop';

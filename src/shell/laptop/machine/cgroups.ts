@@ -8,7 +8,7 @@ import { type CgroupMachine, scopeOf } from '../../../sim/linux/cgroups/tree.ts'
 import { containerConfigOf } from '../../../sim/linux/container/container-process.ts';
 import { pauseRows } from '../../../sim/linux/containerd/process-namespaces.ts';
 import type { BaseFiles } from '../../../sim/sh/host.ts';
-import type { Gateway } from '../gateway.ts';
+import type { Gateway } from '../gateway/gateway.ts';
 import { containerdOf } from './directories.ts';
 
 export function withCgroups<Files extends BaseFiles>(files: Files, gateway: Gateway, host: string): Files {

@@ -3,8 +3,8 @@ import { help as builtinHelp } from '../../../sim/sh/builtins/builtin-usage.ts';
 import type { Commands, Tool } from '../../../sim/sh/tool.ts';
 import { tput } from '../../../sim/sh/tools/system/tput.ts';
 import { SHARED_COMMANDS } from '../../../sim/sh/tools/tools.ts';
-import { asksForPrompt } from '../bash-text.ts';
-import type { ShellCommand } from '../command.ts';
+import type { ShellCommand } from '../context/command.ts';
+import { asksForPrompt } from '../text/bash-text.ts';
 import { type Bridge, bridged } from './bridge.ts';
 
 /** Builtins that Debian has in /usr/bin too. */

@@ -1,21 +1,10 @@
 /** The screen and the keyboard of a machine's shell. The tutor edits lines itself, so a command gets whole lines, as answers to questions. */
+
 import { withoutPaging } from '../../../sim/lib/linux/paged-output.ts';
 import { END } from '../../../sim/sh/streams.ts';
 import type { Stream, Task } from '../../../sim/sh/task.ts';
-import type { SessionMemory } from '../session-memory.ts';
-
-export interface Screen {
-  out(text: string): void;
-  err(text: string): void;
-  /** It takes the marks around what `less` and `more` print. */
-  readonly canPage?: boolean;
-  /** Whether its reader is behind. */
-  isFull?(): boolean;
-  /** Told that the output has no end. */
-  follow?(): void;
-  /** Told that a command has ended, and that no pipe or redirection is in effect. */
-  afterCommand?(): void;
-}
+import type { Screen } from '../context/machine-shell.ts';
+import type { SessionMemory } from '../context/session-memory.ts';
 
 export interface Console {
   /** Standard input at the prompt. */

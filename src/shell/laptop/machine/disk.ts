@@ -25,9 +25,10 @@ import { containerLogText, SYSLOG, syslogText } from '../../../sim/linux/systemd
 import { journal } from '../../../sim/linux/systemd/systemd-units.ts';
 import { defaultMode } from '../../../sim/sh/files.ts';
 import type { Disk } from '../../../sim/sh/host.ts';
-import type { Gateway } from '../gateway.ts';
+import type { Gateway } from '../gateway/gateway.ts';
 import type { PrivateFiles } from '../home/private-files.ts';
 import { markAsRead } from '../home/real-files.ts';
+import { PLAIN, PRIVATE, usualMode } from '../home/usual-mode.ts';
 import { containerdOf, isDirectory, isPermanent, namesIn } from './directories.ts';
 import { parameterChange, parameterOf } from './kernel-settings.ts';
 import { commandOf } from './typed-commands.ts';
@@ -60,16 +61,6 @@ const KERNEL_FILES: ReadonlyMap<string, string> = new Map([
   [LOADED, FRESH],
   ['/sys/module/apparmor/parameters/enabled', 'Y\n'],
 ]);
-/** Files that only root may read, unless their mode has been set. */
-const PRIVATE = /\.(key|conf)$|\.kube\/config$|\/pki\/kubelet-[\w-]+\.pem$|\/calico-kubeconfig$/;
-const PLAIN: FileNode = { kind: 'file', mode: 0o644, uid: 0, gid: 0, target: '', modifiedMs: 0 };
-
-/** The mode of a file or directory whose mode has never been set. */
-export function usualMode(path: string, kind: 'directory' | 'file' = 'file'): number {
-  if (kind === 'directory') return defaultMode(path);
-  return PRIVATE.test(path) ? 0o600 : PLAIN.mode;
-}
-
 export function createDisk(gateway: Gateway, host: string, home?: UserFiles): MachineDisk {
   const privateFiles = home?.privateFiles;
   let unwritten: Unwritten | undefined;

@@ -11,8 +11,8 @@ import { isThrottled, runTasks } from '../../../sim/sh/interpreter/scheduler.ts'
 import type { Frame, ShellMemory, Task, Wait } from '../../../sim/sh/task.ts';
 import type { Commands } from '../../../sim/sh/tool.ts';
 import { continueFetch, type FetchEvent } from '../../../sim/sh/tools/network/http-client.ts';
-import type { Gateway } from '../gateway.ts';
-import { createTurns } from '../turns.ts';
+import type { Gateway } from '../gateway/gateway.ts';
+import { createTurns } from '../gateway/turns.ts';
 
 export interface Driver {
   /** Says that tasks may be able to continue, and starts the driver if it is idle. */

@@ -13,10 +13,10 @@ import { echoOf, isUnsent } from '../../../sim/linux/network/network.ts';
 import type { Network } from '../../../sim/sh/host.ts';
 import { ShellError } from '../../../sim/sh/task.ts';
 import type { FetchEvent } from '../../../sim/sh/tools/network/http-client.ts';
-import type { Gateway } from '../gateway.ts';
-import { appAnswer, exchangeFor } from '../http/exchange.ts';
-import { type Caller, listenerAt, senderOf } from '../listener.ts';
-import { absentDownload, type Downloader, knownUrl } from '../urls/known-urls.ts';
+import type { Gateway } from '../gateway/gateway.ts';
+import { appAnswer, exchangeFor } from '../network/http/exchange.ts';
+import { type Caller, listenerAt, senderOf } from '../network/listener.ts';
+import { absentDownload, type Downloader, knownUrl } from '../network/urls/known-urls.ts';
 import type { Driver } from './driver.ts';
 
 const ERRORS = {

@@ -7,7 +7,7 @@ import { podPorts } from '../../../sim/linux/container/container-system.ts';
 import { sandboxRecords } from '../../../sim/linux/containerd/sandbox-record.ts';
 import type { Host } from '../../../sim/sh/host.ts';
 import { ShellError } from '../../../sim/sh/task.ts';
-import type { Gateway } from '../gateway.ts';
+import type { Gateway } from '../gateway/gateway.ts';
 
 const DIRECTORY = /^(\/var)?\/run\/netns$/;
 

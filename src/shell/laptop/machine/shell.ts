@@ -17,59 +17,23 @@ import { exitShell, familyOf, fork } from '../../../sim/sh/interpreter/processes
 import { runScript } from '../../../sim/sh/interpreter/statements.ts';
 import { returnToPrompt } from '../../../sim/sh/session.ts';
 import { newShellMemory, newTask, type ShellRun, type Stream, type Task } from '../../../sim/sh/task.ts';
-import { quote } from '../bash-text.ts';
-import { ALIASES, bashrcExports, startEnvironment } from '../bashrc.ts';
-import { writeClean } from '../clean-text.ts';
-import { type CommandIo, INTERRUPTED, type ShellCommand } from '../command.ts';
-import type { Gateway } from '../gateway.ts';
-import type { SessionMemory } from '../session-memory.ts';
+import type { ShellCommand } from '../context/command.ts';
+import type { MachineShell, RunResult, Screen } from '../context/machine-shell.ts';
+import type { SessionMemory } from '../context/session-memory.ts';
+import type { Gateway } from '../gateway/gateway.ts';
+import { INTERRUPTED } from '../terminals/ctrl-c.ts';
+import { quote } from '../text/bash-text.ts';
+import { writeClean } from '../text/clean-text.ts';
+import { ALIASES, bashrcExports, startEnvironment } from './bashrc.ts';
 import { type Bridge, commandIo } from './bridge.ts';
 import { commandsOf, programsOf } from './commands.ts';
-import { createConsole, type Screen } from './console.ts';
+import { createConsole } from './console.ts';
 import { createDisk } from './disk.ts';
 import { createDriver } from './driver.ts';
 import { createHost } from './host.ts';
 import { jobsOf, trackJobs } from './jobs.ts';
 import { paceLoop } from './loop-pace.ts';
 import { limitTraps } from './trap-limit.ts';
-
-export interface RunResult {
-  readonly exitCode: number;
-  /** The shell has ended, as after `exit`. */
-  readonly exited: boolean;
-}
-
-export interface MachineShell {
-  readonly host: string;
-  readonly user: string;
-  /** Its variables, aliases, directory and exit status. */
-  readonly task: Readonly<Task>;
-  /** Runs a line that was typed at its prompt. */
-  runLine(text: string, screen: Screen, signal: AbortSignal): Promise<RunResult>;
-  /** Runs a script as `bash -c` does; the shell ends with it. */
-  runScript(text: string, screen: Screen, signal: AbortSignal, stdin?: string): Promise<RunResult>;
-  /** Of the line or the script that runs. */
-  outlook(): Outlook;
-  /** Lets the line that runs go on beside the prompt, with its screen and its signal. @returns false if there is none */
-  setAside(): boolean;
-  /** Starts as the child of a shell with this directory and environment. Its own start-up files win over them. */
-  inherit(cwd: string, env: ReadonlyMap<string, string> | undefined): void;
-  /** Gives the lines at its prompt what those of a script have: `$0` and `BASH_SOURCE`, and no history expansion. */
-  actAsScript(path: string): void;
-  /** Takes over the variables, aliases and functions of another shell, but stays in its own directory. */
-  adopt(other: Readonly<Task>): void;
-  /** The commands that define its variables, functions and aliases in a new shell. */
-  definitions(): readonly string[];
-  /** The command lines of its background jobs. */
-  jobs(): readonly string[];
-  /** Ends its background jobs. */
-  hangUp(): void;
-  /** Sends all its processes a signal that none can catch. */
-  signal(name: 'KILL' | 'STOP' | 'CONT'): void;
-  /** Context of a command, for completion and for access to its files. */
-  io(signal: AbortSignal): CommandIo;
-  commandNames(): string[];
-}
 
 export interface MachineOptions {
   readonly gateway: Gateway;

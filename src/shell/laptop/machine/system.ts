@@ -11,8 +11,8 @@ import { pauseRows, processNamespaces } from '../../../sim/linux/containerd/proc
 import { sandboxRecords } from '../../../sim/linux/containerd/sandbox-record.ts';
 import type { Disk, Host, System } from '../../../sim/sh/host.ts';
 import { type ProcessRow, taskRows } from '../../../sim/sh/interpreter/process-list.ts';
-import type { CommandIo } from '../command.ts';
-import { binaryOf, openPorts, pidOf, processesOf } from '../machine-state.ts';
+import type { CommandIo } from '../context/command.ts';
+import { binaryOf, openPorts, pidOf, processesOf } from '../context/machine-state.ts';
 import { cgroupMachine } from './cgroups.ts';
 import { parameterNames, parameterOf } from './kernel-settings.ts';
 import { NODE_PACKAGES } from './packages.ts';

@@ -1,5 +1,5 @@
 /** Limits how long the traps of an interrupted script run. */
-import type { Gateway } from '../gateway.ts';
+import type { Gateway } from '../gateway/gateway.ts';
 
 /** Real time, for a person who has pressed Ctrl-C and watches the cluster at its pace. */
 const PATIENCE_MS = 2_000;

@@ -2,7 +2,7 @@
 
 import type { TypedCommand } from '../../../sim/cluster/world.ts';
 import type { Task, TaskContext } from '../../../sim/sh/task.ts';
-import { quote } from '../bash-text.ts';
+import { quote } from '../text/bash-text.ts';
 
 /** Tasks that wait for an asynchronous command. */
 const callers = new WeakMap<Task, TypedCommand>();

@@ -18,7 +18,7 @@ import {
   writeBootSnapshot,
 } from '../../../sim/cluster/world.ts';
 import type { Us } from '../../../sim/lib/units.ts';
-import { inSlices } from '../run-in-slices.ts';
+import { inSlices } from '../gateway/run-in-slices.ts';
 import { count, fields, text } from './json-shape.ts';
 import { sessionWithJobs } from './save-session.ts';
 

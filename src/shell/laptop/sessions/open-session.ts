@@ -9,7 +9,7 @@ import { completeSavedState, isComplete, withUsers } from '../../../sim/cluster/
 import { hasSameLogs, isSameCluster } from '../../../sim/cluster/save/same-cluster.ts';
 import { SIMULATOR_ID } from '../../../sim/cluster/save/simulator-id.ts';
 import { replayInPieces, type SavedState, type World, worldFromSavedState } from '../../../sim/cluster/world.ts';
-import { inSlices } from '../run-in-slices.ts';
+import { inSlices } from '../gateway/run-in-slices.ts';
 import { DamagedSession } from './check/damage.ts';
 import { type KeyFolder, resumeSession } from './exact-state.ts';
 import { type SavedSession, withCredentials } from './session-text.ts';

@@ -3,8 +3,8 @@
 import { EXPECTED_STAND_INS, STAND_IN_LIST } from '../../../sim/cluster/observe/images.ts';
 import type { Input, LoggedInput, SavedState, Session, World } from '../../../sim/cluster/world.ts';
 import type { Language } from '../../../sim/lib/language.ts';
-import { fileList } from '../home/name-list.ts';
 import { isFolderCopy, LISTS, linesOf, listedName, realFilesIn } from '../home/real-files.ts';
+import { fileList } from '../text/name-list.ts';
 import { sessionWithJobs } from './save-session.ts';
 
 /** What a session reveals of the user's real things. */

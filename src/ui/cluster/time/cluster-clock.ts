@@ -1,7 +1,7 @@
 /** Lets real time pass in a simulated world: at a speed, paused, in slow motion, during the boot, or up to the next mark of the timeline. */
 
 import { isUp } from '../../../shell/boot/booted-world.ts';
-import type { Gateway } from '../../../shell/laptop/gateway.ts';
+import type { Gateway } from '../../../shell/laptop/gateway/gateway.ts';
 import { wordsFor } from '../../../sim/cluster/observe/trace.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { History } from './history.ts';

@@ -1,7 +1,7 @@
 /** History of a cluster: marks on the timeline, views of past moments, and other branches left by a fork. */
 
 import { isUndoable, watchRewinds } from '../../../lessons/run/rewinds.ts';
-import { oneSlice } from '../../../shell/laptop/run-in-slices.ts';
+import { oneSlice } from '../../../shell/laptop/gateway/run-in-slices.ts';
 import { compareStates } from '../../../sim/cluster/observe/compare.ts';
 import { milestonesOf } from '../../../sim/cluster/observe/milestones.ts';
 import { createTraceReader } from '../../../sim/cluster/observe/trace.ts';

@@ -2,7 +2,7 @@
  * Keeps a follower's cluster in the state of the speaker's. The simulation is deterministic, so it is enough to replay the speaker's inputs up to the
  * speaker's moment. A wait, a pause, a step back and a late arrival are all the same case: go back to the last shared moment, and replay from there.
  */
-import { oneSlice } from '../../../shell/laptop/run-in-slices.ts';
+import { oneSlice } from '../../../shell/laptop/gateway/run-in-slices.ts';
 import { followInPieces, isChange, type LoggedInput, type World } from '../../../sim/cluster/world.ts';
 import type { Leader, SpeakerMoment } from './leader.ts';
 

@@ -1,6 +1,6 @@
 /** Draws a command and its output on the big screen. The output comes first, then the caption; the scene has the rest. */
 
-import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
+import { laptopPrompt } from '../../../shell/laptop/prompt/laptop-prompt.ts';
 import { isTyping } from '../../tutor/app/views/key-context.ts';
 import type { ViewModel } from '../../tutor/app/views/view-model.ts';
 import { bigScreenLinesOf, isLiveOutput, keepsPicture } from '../../tutor/modes/talk/big-screen/big-screen-output.ts';

@@ -1,6 +1,6 @@
 /** Draws the shell's output with the tutor's notes, and the prompt. */
 
-import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
+import { laptopPrompt } from '../../../shell/laptop/prompt/laptop-prompt.ts';
 import { searchResult } from '../../tutor/prompt/shell/line-editor.ts';
 import { shellLine } from '../../tutor/prompt/shell/long-commands.ts';
 import type { Note, Scrollback } from '../../tutor/prompt/shell/scrollback.ts';

@@ -1,5 +1,5 @@
 /** The rows around the scene of a trial: its caption above, and below it what the learner's program asks the API server. */
-import type { LoggedRequest } from '../../../shell/laptop/background/logged-request.ts';
+import type { LoggedRequest } from '../../../shell/laptop/gateway/logged-request.ts';
 import { drawnTrialOf } from '../../tutor/modes/project/project-scene.ts';
 import { cells, clip } from '../../words/line.ts';
 import type { TerminalModel } from '../terminal-model.ts';

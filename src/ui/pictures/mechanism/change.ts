@@ -1,5 +1,5 @@
 /** Finds the user's last changes in a world's input log. */
-import { isProgramStart } from '../../../shell/laptop/background/background.ts';
+import { isProgramStart } from '../../../shell/laptop/gateway/background.ts';
 import { type Input, type InputLog, inputsBetween, isChange, type LoggedInput } from '../../../sim/cluster/world.ts';
 import { text } from '../../../sim/lib/fields.ts';
 

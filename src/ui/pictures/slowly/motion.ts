@@ -1,5 +1,5 @@
 /** The short motion after a touch: the first steps of the command's film, quickly and without their sentences. The cluster runs on meanwhile. */
-import { oneSlice } from '../../../shell/laptop/run-in-slices.ts';
+import { oneSlice } from '../../../shell/laptop/gateway/run-in-slices.ts';
 import type { TimedStill } from '../mechanism/stills.ts';
 import type { Picture } from '../scene/mechanism-of.ts';
 

@@ -1,5 +1,5 @@
 /** The place in one replay. */
-import { oneSlice } from '../../../shell/laptop/run-in-slices.ts';
+import { oneSlice } from '../../../shell/laptop/gateway/run-in-slices.ts';
 import { followInPieces, type World } from '../../../sim/cluster/world.ts';
 import type { Replay } from './replay.ts';
 

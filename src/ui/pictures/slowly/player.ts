@@ -3,7 +3,7 @@
  * A film then rests on its last hop until the mechanism has news, and ← opens the last replay again. A touch without a replay gets a motion.
  */
 
-import { oneSlice } from '../../../shell/laptop/run-in-slices.ts';
+import { oneSlice } from '../../../shell/laptop/gateway/run-in-slices.ts';
 import { runAllSteps } from '../../../sim/cluster/world.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { SECOND } from '../../../sim/lib/units.ts';

@@ -1,7 +1,7 @@
 /** The tutor's one prompt: Enter alone, a digit and the tutor's words go to the tutor, and everything else to the shell. */
 
 import { plainLetters } from '../../../lessons/texts/plain-letters.ts';
-import { isOutermost } from '../../../shell/laptop/place.ts';
+import { isOutermost } from '../../../shell/laptop/terminals/place.ts';
 import type { ClockView } from '../../cluster/time/cluster-clock.ts';
 import type { TutorShell } from '../../cluster/tutor-shell.ts';
 import { readWord, type WordCommand, wordsOf } from '../core/tutor-words.ts';

@@ -1,8 +1,8 @@
 /** Connects a simulated world to the screens: advances its clock in real time and provides views and a shell. */
 
-import { createGateway, type Gateway } from '../../../shell/laptop/gateway.ts';
+import { createGateway, type Gateway } from '../../../shell/laptop/gateway/gateway.ts';
+import { oneSlice } from '../../../shell/laptop/gateway/run-in-slices.ts';
 import { copiedFilesIn } from '../../../shell/laptop/home/real-files.ts';
-import { oneSlice } from '../../../shell/laptop/run-in-slices.ts';
 import { isResumed, type KeyFolder, sessionWithState } from '../../../shell/laptop/sessions/exact-state.ts';
 import { sessionWithJobs } from '../../../shell/laptop/sessions/save-session.ts';
 import { revealedBy, sharedSession } from '../../../shell/laptop/sessions/shared-session.ts';

@@ -1,5 +1,5 @@
 /** A `ClusterProvider` in which nothing happens, for the time before the simulator is loaded and for benchmarks. */
-import { laptopPlace } from '../../../shell/laptop/place.ts';
+import { laptopPlace } from '../../../shell/laptop/terminals/place.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { PauseHolders } from '../../cluster/time/pause-holders.ts';
 import { emptyByNode } from '../../pictures/scene/by-node/empty.ts';

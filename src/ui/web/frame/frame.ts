@@ -1,6 +1,6 @@
 /** All that the page shows, as plain data. The worker computes it from the tutor's actor, and the static pages are drawn from the same type. */
 
-import type { RunningCommand } from '../../../shell/laptop/second/second-terminal.ts';
+import type { RunningCommand } from '../../../shell/laptop/terminals/second/second-terminal.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import type { MarkKind } from '../../cluster/time/history-view.ts';
 import type { PictureControl } from '../../pictures/controls/control.ts';

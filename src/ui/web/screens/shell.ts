@@ -1,6 +1,6 @@
 /** The shell's output and its prompt. */
 
-import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
+import { laptopPrompt } from '../../../shell/laptop/prompt/laptop-prompt.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { canCompose } from '../../tutor/app/input/compose.ts';
 import { filterTarget } from '../../tutor/app/views/filtered-model.ts';

@@ -1,6 +1,6 @@
 /** The big screen of a talk: on the projector, on a follower's phone, and the speaker's notes. */
 
-import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
+import { laptopPrompt } from '../../../shell/laptop/prompt/laptop-prompt.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import type { PictureControl } from '../../pictures/controls/control.ts';
 import { describeScene } from '../../pictures/scene/describe-scene.ts';

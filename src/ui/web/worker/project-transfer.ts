@@ -3,7 +3,7 @@
 import { isVisibleText } from '../../../lessons/projects/files.ts';
 import type { Files } from '../../../platform/files.ts';
 import { fileOfText, type SharedFiles } from '../../../platform/shared-folder.ts';
-import { fileList } from '../../../shell/laptop/home/name-list.ts';
+import { fileList } from '../../../shell/laptop/text/name-list.ts';
 import { ARCHIVE_END, memberHeader, memberPadding } from '../../../sim/lib/archive/tar.ts';
 import { byteLength, bytesOf, textOf } from '../../../sim/lib/bytes.ts';
 import type { Language } from '../../../sim/lib/language.ts';

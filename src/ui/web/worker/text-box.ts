@@ -3,8 +3,8 @@
 import { applyProblems } from '../../../lessons/run/manifests/refusals.ts';
 import type { Edit, SaveEdited } from '../../../platform/edit.ts';
 import { fileNameOf } from '../../../platform/path.ts';
-import { quote } from '../../../shell/laptop/bash-text.ts';
-import { isSameLogin, laptopPlace, type ShellPlace } from '../../../shell/laptop/place.ts';
+import { isSameLogin, laptopPlace, type ShellPlace } from '../../../shell/laptop/terminals/place.ts';
+import { quote } from '../../../shell/laptop/text/bash-text.ts';
 import { type Remote, until } from '../../tutor/modes/workspaces/remote.ts';
 import type { ShellPane } from '../../tutor/prompt/shell/shell-pane.ts';
 import { openDocument, textToSave } from '../../tutor/prompt/text-editor/document.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { isKnownCommand } from '../../../../src/lessons/format/demo/known-commands.ts';
 import { readDemo } from '../../../../src/lessons/format/demo/load-demo.ts';
-import { commandsFor } from '../../../../src/shell/laptop/commands.ts';
+import { commandsFor } from '../../../../src/shell/laptop/commands/commands.ts';
 import { allHostsOf, parseClusterSpec, type World } from '../../../../src/sim/cluster/world.ts';
 import { SHARED_COMMANDS } from '../../../../src/sim/sh/tools/tools.ts';
 

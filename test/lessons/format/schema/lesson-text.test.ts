@@ -4,7 +4,7 @@ import { plainStep } from '../../../../src/lessons/format/lesson/lesson.ts';
 import { withIncludedText } from '../../../../src/lessons/format/schema/included-text.ts';
 import { readLessonText } from '../../../../src/lessons/format/schema/lesson-text.ts';
 import { blockTokensOf, inlineTokensOf, tooDeepLine } from '../../../../src/lessons/format/schema/markdown-tokens.ts';
-import { accountsIn } from '../../../../src/shell/laptop/accounts/words.ts';
+import { accountsIn } from '../../../../src/shell/laptop/text/accounts/words.ts';
 import { formatFieldError, type SchemaError } from '../../../../src/sim/lib/schema/yaml-position.ts';
 
 const HEAD = '# Title\n## one\nText.\n';

@@ -1,7 +1,7 @@
 /** Creates etcd clusters like the recorded ones, all on one host, and runs the recorded etcdctl commands there. */
 import { readFileSync } from 'node:fs';
-import { createGateway } from '../../../../src/shell/laptop/gateway.ts';
-import { createShell, type Shell } from '../../../../src/shell/laptop/shell.ts';
+import { createGateway } from '../../../../src/shell/laptop/gateway/gateway.ts';
+import { createShell, type Shell } from '../../../../src/shell/laptop/prompt/shell.ts';
 import { type ClusterSpec, createWorld, NAMED_CLUSTERS, type World } from '../../../../src/sim/cluster/world.ts';
 import { mask, modern } from './masks.ts';
 

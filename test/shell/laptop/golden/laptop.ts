@@ -1,7 +1,7 @@
 /** Creates a cluster like the recorded one and runs the recorded commands on its laptop. */
 import { readFileSync } from 'node:fs';
-import { createGateway } from '../../../../src/shell/laptop/gateway.ts';
-import { createShell, type Shell } from '../../../../src/shell/laptop/shell.ts';
+import { createGateway } from '../../../../src/shell/laptop/gateway/gateway.ts';
+import { createShell, type Shell } from '../../../../src/shell/laptop/prompt/shell.ts';
 import { clusterPki, keyPair } from '../../../../src/sim/cluster/bootstrap/pki.ts';
 import { registryOf } from '../../../../src/sim/cluster/programs.ts';
 import { type ClusterSpec, createWorld, NAMED_CLUSTERS, type World } from '../../../../src/sim/cluster/world.ts';

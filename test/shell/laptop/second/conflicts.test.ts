@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { conflicts, isForLaptop } from '../../../../src/shell/laptop/second/conflicts.ts';
+import { conflicts, isForLaptop } from '../../../../src/shell/laptop/terminals/second/conflicts.ts';
 
 test.each([
   ['kubectl port-forward svc/a 8080:80', 'kubectl -n x port-forward deploy/b 8080:8080 &', true],

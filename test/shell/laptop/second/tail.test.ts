@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Tail } from '../../../../src/shell/laptop/second/tail.ts';
+import { Tail } from '../../../../src/shell/laptop/terminals/second/tail.ts';
 
 test('a tail joins pieces, keeps the last lines, and gives each line as new once', () => {
   const tail = new Tail();

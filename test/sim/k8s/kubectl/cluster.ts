@@ -1,8 +1,8 @@
 /** A running cluster with kubectl on its laptop. */
 
-import { connectToApi } from '../../../../src/shell/laptop/api-connection.ts';
-import { createGateway, type Gateway } from '../../../../src/shell/laptop/gateway.ts';
-import { asTask, perform } from '../../../../src/shell/laptop/perform.ts';
+import { createGateway, type Gateway } from '../../../../src/shell/laptop/gateway/gateway.ts';
+import { asTask, perform } from '../../../../src/shell/laptop/gateway/perform.ts';
+import { connectToApi } from '../../../../src/shell/laptop/network/api-connection.ts';
 import { kubeadmFiles } from '../../../../src/sim/cluster/bootstrap/files.ts';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../../src/sim/cluster/world.ts';
 import type { CommandContext } from '../../../../src/sim/k8s/kubectl/client.ts';

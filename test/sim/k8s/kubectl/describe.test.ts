@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { perform } from '../../../../src/shell/laptop/perform.ts';
+import { perform } from '../../../../src/shell/laptop/gateway/perform.ts';
 import type { CommandContext } from '../../../../src/sim/k8s/kubectl/client.ts';
 import { runKubectl } from '../../../../src/sim/k8s/kubectl/kubectl.ts';
 import { parseManifests } from '../../../../src/sim/k8s/kubectl/manifest.ts';

@@ -1,6 +1,6 @@
 /** Answers that the API servers of the other tests never send. The expected texts are from the source of kubectl and Go. */
 import { expect, test } from 'vitest';
-import { perform } from '../../../../src/shell/laptop/perform.ts';
+import { perform } from '../../../../src/shell/laptop/gateway/perform.ts';
 import { type Caller, connectionTo } from '../../../../src/sim/k8s/kubectl/connection.ts';
 import { errorText, StatusError } from '../../../../src/sim/k8s/kubectl/errors.ts';
 import { runKubectl } from '../../../../src/sim/k8s/kubectl/kubectl.ts';

@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { perform, streamOf } from '../../../../src/shell/laptop/perform.ts';
+import { perform, streamOf } from '../../../../src/shell/laptop/gateway/perform.ts';
 import type { ApiConnection, CommandContext } from '../../../../src/sim/k8s/kubectl/client.ts';
 import { runKubectl } from '../../../../src/sim/k8s/kubectl/kubectl.ts';
 import { done } from '../../../../src/sim/k8s/kubectl/task.ts';

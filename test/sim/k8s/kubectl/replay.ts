@@ -1,6 +1,6 @@
 /** A server with only the given objects: it answers GET and list requests, with selectors, and rejects all others. */
 
-import { streamOf } from '../../../../src/shell/laptop/perform.ts';
+import { streamOf } from '../../../../src/shell/laptop/gateway/perform.ts';
 import { allKinds } from '../../../../src/sim/k8s/api/kinds.ts';
 import { matchesSelector, parseSelector } from '../../../../src/sim/k8s/api/selector.ts';
 import type { ApiConnection, HttpRequest, HttpResponse } from '../../../../src/sim/k8s/kubectl/client.ts';

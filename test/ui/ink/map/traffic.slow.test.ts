@@ -1,7 +1,7 @@
 /** Slow motion shows the messages that a command causes, from component to component. */
 import { beforeAll, expect, test } from 'vitest';
-import { createGateway } from '../../../../src/shell/laptop/gateway.ts';
-import { createShell } from '../../../../src/shell/laptop/shell.ts';
+import { createGateway } from '../../../../src/shell/laptop/gateway/gateway.ts';
+import { createShell } from '../../../../src/shell/laptop/prompt/shell.ts';
 import type { Hop, HopAct } from '../../../../src/sim/cluster/observe/hops.ts';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../../src/sim/cluster/world.ts';
 import { WorldProvider } from '../../../../src/ui/tutor/live-cluster/provider.ts';

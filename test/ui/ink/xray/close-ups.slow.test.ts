@@ -1,7 +1,7 @@
 /** The close-ups follow a real cluster. The tests share it, so their order matters. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import { createGateway } from '../../../../src/shell/laptop/gateway.ts';
-import { createShell } from '../../../../src/shell/laptop/shell.ts';
+import { createGateway } from '../../../../src/shell/laptop/gateway/gateway.ts';
+import { createShell } from '../../../../src/shell/laptop/prompt/shell.ts';
 import { processOf } from '../../../../src/sim/cluster/observe/processes.ts';
 import { createWorld, type Fault, NAMED_CLUSTERS, type World } from '../../../../src/sim/cluster/world.ts';
 import { createClusterReader } from '../../../../src/ui/cluster/cluster-view.ts';

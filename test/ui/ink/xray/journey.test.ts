@@ -1,6 +1,6 @@
 /** The X-ray, the map and `slowly` beside the prompt. */
 import { beforeAll, expect, test } from 'vitest';
-import { createShell } from '../../../../src/shell/laptop/shell.ts';
+import { createShell } from '../../../../src/shell/laptop/prompt/shell.ts';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../../src/sim/cluster/world.ts';
 import { WorldProvider } from '../../../../src/ui/tutor/live-cluster/provider.ts';
 import { fakeLesson, fakeProvider } from '../fake-cluster.ts';

@@ -1,7 +1,7 @@
 /** The X-ray shows changes of the cluster. All tests share one cluster, so their order matters. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import { createGateway } from '../../../../src/shell/laptop/gateway.ts';
-import { createShell } from '../../../../src/shell/laptop/shell.ts';
+import { createGateway } from '../../../../src/shell/laptop/gateway/gateway.ts';
+import { createShell } from '../../../../src/shell/laptop/prompt/shell.ts';
 import { createWorld, type Fault, NAMED_CLUSTERS, type World } from '../../../../src/sim/cluster/world.ts';
 import { inspect } from '../../../../src/ui/pictures/xray/inspect.ts';
 import type { TabId, TabView } from '../../../../src/ui/pictures/xray/inspection.ts';

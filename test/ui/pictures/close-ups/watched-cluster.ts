@@ -1,8 +1,8 @@
 /** A cluster with a shell, and one mechanism that is watched in it. */
 
 import { expect } from 'vitest';
-import { createGateway } from '../../../../src/shell/laptop/gateway.ts';
-import { createShell } from '../../../../src/shell/laptop/shell.ts';
+import { createGateway } from '../../../../src/shell/laptop/gateway/gateway.ts';
+import { createShell } from '../../../../src/shell/laptop/prompt/shell.ts';
 import { createWorld, NAMED_CLUSTERS, runAllSteps, type World } from '../../../../src/sim/cluster/world.ts';
 import type { Language } from '../../../../src/sim/lib/language.ts';
 import { closeUpInScene } from '../../../../src/ui/ink/close-ups/in-scene/close-up-in-scene.ts';

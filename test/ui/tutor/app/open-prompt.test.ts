@@ -1,7 +1,7 @@
 /** Which lines and keys at the prompt go to the tutor, and what it learns about the others. */
 
 import { expect, test } from 'vitest';
-import { laptopPlace } from '../../../../src/shell/laptop/place.ts';
+import { laptopPlace } from '../../../../src/shell/laptop/terminals/place.ts';
 import type { TutorShell } from '../../../../src/ui/cluster/tutor-shell.ts';
 import { openPrompt, type PromptParts } from '../../../../src/ui/tutor/app/open-prompt.ts';
 import { POLICIES } from '../../../../src/ui/tutor/core/policy.ts';

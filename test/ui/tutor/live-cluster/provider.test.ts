@@ -1,7 +1,7 @@
 /** A running cluster as the screens see it: its view, its history, and what the tutor may do to it. */
 
 import { describe, expect, test } from 'vitest';
-import { laptopPlace } from '../../../../src/shell/laptop/place.ts';
+import { laptopPlace } from '../../../../src/shell/laptop/terminals/place.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../../src/sim/cluster/world.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { createClusterReader } from '../../../../src/ui/cluster/cluster-view.ts';

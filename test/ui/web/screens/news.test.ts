@@ -1,6 +1,6 @@
 /** How the page divides the output of a demo that is played alone. */
 import { expect, test } from 'vitest';
-import { laptopPrompt } from '../../../../src/shell/laptop/machine/laptop-prompt.ts';
+import { laptopPrompt } from '../../../../src/shell/laptop/prompt/laptop-prompt.ts';
 import { blocksOf } from '../../../../src/ui/web/screens/shell.ts';
 
 test('the news of each running command are a block, apart from the answer of the typed one', () => {

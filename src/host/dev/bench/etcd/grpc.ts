@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { type ClientHttp2Session, connect } from 'node:http2';
-import { type Rpc, rpcs } from '../../../../shell/laptop/etcd-messages/schema.ts';
+import { type Rpc, rpcs } from '../../../../shell/laptop/network/etcd-messages/schema.ts';
 import { steadyRegex } from '../../../../sim/lib/regex/steady-regex.ts';
 import { encode } from '../../../serve/etcd/wire.ts';
 import { againstPeer, type Benchmark, type BenchResult, median } from '../benchmark.ts';

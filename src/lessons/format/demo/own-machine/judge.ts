@@ -1,6 +1,6 @@
 /** Decides for each pipeline of a demo, in their order, whether it is meant for the author's own machine. */
 import type { Command } from 'unbash';
-import { quote } from '../../../../shell/laptop/bash-text.ts';
+import { quote } from '../../../../shell/laptop/text/bash-text.ts';
 import { nameOf } from '../../../texts/quoted.ts';
 import type { Warn } from '../pieces.ts';
 import { type Call, callOf, flagValue, flagValues } from './calls.ts';

@@ -1,5 +1,5 @@
 /** Turns what a script prints into the text of a slide. */
-import { withoutEscapes } from '../../../../shell/laptop/clean-text.ts';
+import { withoutEscapes } from '../../../../shell/laptop/text/clean-text.ts';
 import { textOfComment } from '../shell-text.ts';
 
 const DECORATION = /^[\s#=*~_+>$|─-╿-]*$/;

@@ -1,7 +1,7 @@
 /** Expands the arguments of `p` and `pe` as far as they are known. What comes from the cluster stays as it is written. */
 import type { Command, SyntaxNode } from 'unbash';
-import { quote } from '../../../../shell/laptop/bash-text.ts';
 import type { KnownState } from '../../../../shell/laptop/dry-run/known-state.ts';
+import { quote } from '../../../../shell/laptop/text/bash-text.ts';
 import { argumentsOf, type Source } from './syntax.ts';
 
 /** Stands for a part that is not known, between two characters for private use. */

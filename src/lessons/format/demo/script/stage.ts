@@ -1,9 +1,9 @@
 /** Decides for one command of a script what the room gets: a text, a shown command, a hidden one, or nothing. */
 import type { Command as Call } from 'unbash';
-import { quote } from '../../../../shell/laptop/bash-text.ts';
 import { type DryResult, PAUSE, printable } from '../../../../shell/laptop/dry-run/dry-shell.ts';
 import type { KnownState } from '../../../../shell/laptop/dry-run/known-state.ts';
 import { assignedIn, callsIn } from '../../../../shell/laptop/dry-run/names.ts';
+import { quote } from '../../../../shell/laptop/text/bash-text.ts';
 import type { Command } from '../pieces.ts';
 import { definitionOf, type Kit, type Role } from './kits.ts';
 import { markdownOfArgument, markdownOfPrinted } from './printed-text.ts';

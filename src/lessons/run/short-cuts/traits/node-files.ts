@@ -1,5 +1,5 @@
 /** Harm to the files of a node: credentials that all may read, system files that others than root may write, and lost CA keys. */
-import { usualMode } from '../../../../shell/laptop/machine/disk.ts';
+import { usualMode } from '../../../../shell/laptop/home/usual-mode.ts';
 import { linkedFileOn } from '../../../../sim/cluster/observe/machines.ts';
 import { objectsOf } from '../../../../sim/cluster/observe/objects.ts';
 import type { Host, KernelState } from '../../../../sim/cluster/world.ts';

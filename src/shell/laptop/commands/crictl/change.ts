@@ -2,7 +2,7 @@
 
 import type { ExecOutput } from '../../../../sim/k8s/api/protocols/cri.ts';
 import type { GivenFlags } from '../../../../sim/lib/flags/read-flags.ts';
-import { type CommandIo, fail } from '../../command.ts';
+import { type CommandIo, fail } from '../../context/command.ts';
 import {
   allContainers,
   allPods,

@@ -13,7 +13,7 @@ import {
 } from '../../../../sim/k8s/api/protocols/cri.ts';
 import type { CallResult } from '../../../../sim/k8s/kubectl/connection.ts';
 import { columns } from '../../../../sim/lib/text-columns.ts';
-import type { CommandIo } from '../../command.ts';
+import type { CommandIo } from '../../context/command.ts';
 
 /** With status 64, the message names what is not simulated. */
 export class CrictlError extends Error {

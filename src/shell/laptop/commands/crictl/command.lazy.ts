@@ -5,8 +5,8 @@ import { type GivenFlags, readFlags, simulatedFlagsText } from '../../../../sim/
 import { flagErrorText } from '../../../../sim/lib/flags/scan.ts';
 import { findEntry, ignoredNotices, type Support } from '../../../../sim/lib/flags/support.ts';
 import { resolvePath } from '../../../../sim/lib/paths.ts';
-import { type CommandIo, fail, notSimulated } from '../../command.ts';
-import { machineOf } from '../../machine-state.ts';
+import { type CommandIo, fail, notSimulated } from '../../context/command.ts';
+import { machineOf } from '../../context/machine-state.ts';
 import { exec, pull, removeContainers, removeImages, removePods, stopContainers, stopPods } from './change.ts';
 import { CrictlError, callRuntime, short } from './client.ts';
 import { createContainer, runPod, startContainers } from './create.ts';

@@ -22,7 +22,7 @@ import {
 import { isRecord } from '../../../../sim/lib/is-record.ts';
 import { normalPath, resolvePath } from '../../../../sim/lib/paths.ts';
 import { loadYaml } from '../../../../sim/lib/yaml/load.ts';
-import type { CommandIo } from '../../command.ts';
+import type { CommandIo } from '../../context/command.ts';
 import { CrictlError } from './client.ts';
 
 /** sigs.k8s.io/yaml converts a number or a boolean where the field is a string. */

@@ -1,7 +1,7 @@
 /** `crictl runp`, `create`, `start`. */
 
 import type { GivenFlags } from '../../../../sim/lib/flags/read-flags.ts';
-import type { CommandIo } from '../../command.ts';
+import type { CommandIo } from '../../context/command.ts';
 import { allContainers, allPods, CrictlError, callRuntime, imageNamed } from './client.ts';
 import { loadContainerConfig, loadSandboxConfig } from './config-files.ts';
 

@@ -3,7 +3,7 @@
 import type { CriContainer, CriImage, Sandbox } from '../../../../sim/k8s/api/protocols/cri.ts';
 import type { GivenFlags } from '../../../../sim/lib/flags/read-flags.ts';
 import { matchesGoRegex } from '../../../../sim/lib/regex/go-regex.ts';
-import type { CommandIo } from '../../command.ts';
+import type { CommandIo } from '../../context/command.ts';
 import { allContainers, allPods, CrictlError, callRuntime, imageNamed } from './client.ts';
 
 export const POD_NAMESPACE = 'io.kubernetes.pod.namespace';

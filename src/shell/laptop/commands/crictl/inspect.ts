@@ -15,8 +15,8 @@ import { durationMs, formatMicroTime, parseTime } from '../../../../sim/lib/time
 import { DEFAULT_PROFILE } from '../../../../sim/linux/container/app-armor.ts';
 import { confinementOf } from '../../../../sim/linux/container/confinement.ts';
 import { DEFAULT_SECCOMP } from '../../../../sim/linux/container/seccomp.ts';
-import type { CommandIo } from '../../command.ts';
-import { machineOf } from '../../machine-state.ts';
+import type { CommandIo } from '../../context/command.ts';
+import { machineOf } from '../../context/machine-state.ts';
 import { CrictlError, callRuntime, containerOf, findEach, imageNamed, podOf } from './client.ts';
 import { chosenContainers, chosenImages, chosenPods } from './filters.ts';
 import { imageJson } from './lists.ts';

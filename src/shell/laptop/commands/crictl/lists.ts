@@ -4,7 +4,7 @@ import type { CriContainer, CriImage, Sandbox } from '../../../../sim/k8s/api/pr
 import { toYaml } from '../../../../sim/k8s/kubectl/output/yaml.ts';
 import type { GivenFlags } from '../../../../sim/lib/flags/read-flags.ts';
 import { formatDate } from '../../../../sim/lib/time/strftime.ts';
-import type { CommandIo } from '../../command.ts';
+import type { CommandIo } from '../../context/command.ts';
 import { ago, allContainers, CrictlError, callRuntime, short, tableText } from './client.ts';
 import { chosenContainers, chosenImages, chosenPods, labelFilter, POD_NAMESPACE, stateWord } from './filters.ts';
 

@@ -2,9 +2,9 @@
 
 import type { CriContainer } from '../../../../sim/k8s/api/protocols/cri.ts';
 import { type SandboxRecord, sandboxRecords } from '../../../../sim/linux/containerd/sandbox-record.ts';
-import type { CommandIo } from '../../command.ts';
+import type { CommandIo } from '../../context/command.ts';
+import { machineOf, pidOf, stateOf } from '../../context/machine-state.ts';
 import { containerdOf } from '../../machine/directories.ts';
-import { machineOf, pidOf, stateOf } from '../../machine-state.ts';
 
 /** runc joins the namespace at `path`. Without a path it creates one, and the node's is not listed. */
 interface OciNamespace {

@@ -1,7 +1,7 @@
 /** `etcdctl user …`, `role …`, `auth …`. @source etcd:etcdctl/ctlv3/command/user_command.go, role_command.go, auth_command.go */
 import { etcdErrors, prefixRangeEnd, type ResponseHeader } from '../../../../sim/k8s/api/protocols/etcd.ts';
 import type { Permission, RoleGetResponse } from '../../../../sim/k8s/api/protocols/etcd-auth.ts';
-import type { CommandIo } from '../../command.ts';
+import type { CommandIo } from '../../context/command.ts';
 import type { EtcdClient } from './client.ts';
 import { BAD_ARGS, EtcdctlError } from './errors.ts';
 import { unsupported } from './key-values.ts';

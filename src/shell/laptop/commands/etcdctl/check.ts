@@ -2,7 +2,7 @@
 
 import type { HttpResponse } from '../../../../sim/k8s/api/http.ts';
 import { prefixRangeEnd } from '../../../../sim/k8s/api/protocols/etcd.ts';
-import type { CommandIo } from '../../command.ts';
+import type { CommandIo } from '../../context/command.ts';
 import { addressOf, type EtcdClient, openClient } from './client.ts';
 import { BAD_FEATURE, EtcdctlError, INVALID_INPUT } from './errors.ts';
 import type { EtcdctlOptions, FlagSpec } from './options.ts';

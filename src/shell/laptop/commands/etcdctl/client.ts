@@ -10,8 +10,8 @@ import {
 } from '../../../../sim/k8s/api/protocols/etcd.ts';
 import type { ClientTls } from '../../../../sim/kernel/io.ts';
 import { resolvePath } from '../../../../sim/lib/paths.ts';
-import type { CommandIo } from '../../command.ts';
-import { type CallOptions, keepConnections } from '../../gateway.ts';
+import type { CommandIo } from '../../context/command.ts';
+import { type CallOptions, keepConnections } from '../../gateway/gateway.ts';
 import { durationMs } from '../clock.ts';
 import { withTextKeys } from './byte-text.ts';
 import { BAD_CONNECTION, EtcdctlError } from './errors.ts';

@@ -3,7 +3,8 @@
  * @source etcd:etcdctl/ctlv3/ctl.go, etcd:pkg/cobrautl/error.go
  */
 import { versionLines } from '../../../../sim/k8s/api/protocols/etcd-version.ts';
-import { type CommandIo, INTERRUPTED, notSimulated } from '../../command.ts';
+import { type CommandIo, notSimulated } from '../../context/command.ts';
+import { INTERRUPTED } from '../../terminals/ctrl-c.ts';
 import { CANCELED, openClient } from './client.ts';
 import { commands, type EtcdCommand, GROUPS } from './commands.ts';
 import { EtcdctlError } from './errors.ts';

@@ -1,5 +1,5 @@
 /** All commands of etcdctl, with their usage lines as in cobra. @source etcd:etcdctl/ctlv3/command */
-import type { CommandIo } from '../../command.ts';
+import type { CommandIo } from '../../context/command.ts';
 import {
   authDisable,
   authEnable,

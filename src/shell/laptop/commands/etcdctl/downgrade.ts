@@ -1,5 +1,5 @@
 /** `etcdctl downgrade validate|enable|cancel` @source etcd:etcdctl/ctlv3/command/downgrade_command.go */
-import type { CommandIo } from '../../command.ts';
+import type { CommandIo } from '../../context/command.ts';
 import type { EtcdClient } from './client.ts';
 import { BAD_ARGS, EtcdctlError } from './errors.ts';
 import { unsupported } from './key-values.ts';

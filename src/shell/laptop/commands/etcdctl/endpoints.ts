@@ -2,7 +2,7 @@
 
 import type { HashKvResponse, StatusResponse } from '../../../../sim/k8s/api/protocols/etcd-maintenance.ts';
 import { formatGoDuration } from '../../../../sim/lib/time/time.ts';
-import type { CommandIo } from '../../command.ts';
+import type { CommandIo } from '../../context/command.ts';
 import type { EtcdClient } from './client.ts';
 import { BAD_ARGS, EtcdctlError } from './errors.ts';
 import { unsupported } from './key-values.ts';

@@ -10,9 +10,9 @@ import { hostOf } from '../../../../sim/kernel/hosts.ts';
 import type { Process } from '../../../../sim/kernel/state.ts';
 import { textOf } from '../../../../sim/lib/bytes.ts';
 import { baseName, isWithin, parentOf } from '../../../../sim/lib/paths.ts';
-import { type CommandIo, notSimulated } from '../../command.ts';
+import { type CommandIo, notSimulated } from '../../context/command.ts';
+import { awaiting } from '../../gateway/perform.ts';
 import { fsError } from '../../machine/files.ts';
-import { awaiting } from '../../perform.ts';
 import { runEtcdctl, runEtcdutl } from './command.lazy.ts';
 
 const TOOLS = new Map([

@@ -4,7 +4,7 @@
  */
 import type { LeaseKeepAliveResponse } from '../../../../sim/k8s/api/protocols/etcd.ts';
 import { MILLISECOND, SECOND } from '../../../../sim/lib/units.ts';
-import type { CommandIo } from '../../command.ts';
+import type { CommandIo } from '../../context/command.ts';
 import { durationMs } from '../clock.ts';
 import type { EtcdClient } from './client.ts';
 import type { EtcdctlOptions } from './options.ts';

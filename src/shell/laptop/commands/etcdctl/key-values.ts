@@ -6,7 +6,7 @@ import type {
   RangeResponse,
 } from '../../../../sim/k8s/api/protocols/etcd.ts';
 import { prefixRangeEnd } from '../../../../sim/k8s/api/protocols/etcd.ts';
-import type { CommandIo } from '../../command.ts';
+import type { CommandIo } from '../../context/command.ts';
 import type { EtcdClient } from './client.ts';
 import { BAD_ARGS, BAD_FEATURE, EtcdctlError } from './errors.ts';
 import { type EtcdctlOptions, type FlagSpec, flag } from './options.ts';

@@ -1,6 +1,6 @@
 /** `etcdctl lease grant|revoke|timetolive|list|keep-alive`. */
 import type { LeaseKeepAliveResponse } from '../../../../sim/k8s/api/protocols/etcd.ts';
-import type { CommandIo } from '../../command.ts';
+import type { CommandIo } from '../../context/command.ts';
 import { CANCELED, type EtcdClient } from './client.ts';
 import { BAD_ARGS, EtcdctlError } from './errors.ts';
 import { renew, renewals } from './keep-alive.ts';

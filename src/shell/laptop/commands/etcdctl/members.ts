@@ -5,7 +5,7 @@ import type { AlarmMember, EtcdMember } from '../../../../sim/k8s/api/protocols/
 import { readSnapshot } from '../../../../sim/k8s/api/protocols/etcd-maintenance.ts';
 import { storedJson } from '../../../../sim/k8s/client/stored-json.ts';
 import { resolvePath } from '../../../../sim/lib/paths.ts';
-import type { CommandIo } from '../../command.ts';
+import type { CommandIo } from '../../context/command.ts';
 import type { EtcdClient } from './client.ts';
 import { BAD_ARGS, EtcdctlError } from './errors.ts';
 import { unsupported } from './key-values.ts';

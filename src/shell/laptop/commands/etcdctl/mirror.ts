@@ -1,6 +1,6 @@
 /** `etcdctl make-mirror`: copies all existing keys to another cluster, then every change. @source etcd:etcdctl/ctlv3/command/make_mirror_command.go */
 import { etcdErrors, prefixRangeEnd, type TxnOp } from '../../../../sim/k8s/api/protocols/etcd.ts';
-import type { CommandIo } from '../../command.ts';
+import type { CommandIo } from '../../context/command.ts';
 import { type EtcdClient, openClient } from './client.ts';
 import { BAD_ARGS, EtcdctlError } from './errors.ts';
 import { type EtcdctlOptions, type FlagSpec, flag } from './options.ts';

@@ -8,8 +8,8 @@ import {
   type RangeResponse,
   type TxnResponse,
 } from '../../../../sim/k8s/api/protocols/etcd.ts';
-import { quote } from '../../bash-text.ts';
-import type { CommandIo } from '../../command.ts';
+import type { CommandIo } from '../../context/command.ts';
+import { quote } from '../../text/bash-text.ts';
 import { CANCELED, type EtcdClient, openClient } from './client.ts';
 import { BAD_ARGS, EtcdctlError } from './errors.ts';
 import { renewals } from './keep-alive.ts';

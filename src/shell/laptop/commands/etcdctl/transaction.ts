@@ -2,7 +2,7 @@
 
 import type { TxnCompare, TxnOp, TxnOpResponse, TxnResponse } from '../../../../sim/k8s/api/protocols/etcd.ts';
 import { steadyRegex } from '../../../../sim/lib/regex/steady-regex.ts';
-import type { CommandIo } from '../../command.ts';
+import type { CommandIo } from '../../context/command.ts';
 import type { EtcdClient } from './client.ts';
 import { BAD_ARGS, EtcdctlError, INVALID_INPUT, PANIC } from './errors.ts';
 import {

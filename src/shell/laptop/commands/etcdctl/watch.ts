@@ -1,8 +1,8 @@
 /** `etcdctl watch`: prints events as they happen, until Ctrl-C. */
 import type { EtcdEvent, WatchResponse } from '../../../../sim/k8s/api/protocols/etcd.ts';
 import { valueText } from '../../../../sim/k8s/client/stored-json.ts';
-import { quote } from '../../bash-text.ts';
-import type { CommandIo } from '../../command.ts';
+import type { CommandIo } from '../../context/command.ts';
+import { quote } from '../../text/bash-text.ts';
 import { type EtcdClient, openClient } from './client.ts';
 import { BAD_ARGS, EtcdctlError, INTERRUPTED_EXIT, INVALID_INPUT } from './errors.ts';
 import { rangeOf, unsupported } from './key-values.ts';

@@ -13,7 +13,7 @@ import { isRecord, type JsonObject } from '../../../../sim/lib/is-record.ts';
 import { matchesGlob } from '../../../../sim/lib/regex/glob.ts';
 import { parseVersion, validVersion } from '../../../../sim/lib/versions/semver.ts';
 import { parseRange } from '../../../../sim/lib/versions/semver-range.ts';
-import { perform } from '../../perform.ts';
+import { perform } from '../../gateway/perform.ts';
 import { HelmError } from './errors.ts';
 import { mergeMaps } from './merge-maps.ts';
 import { unpackChart } from './repositories/archive.ts';

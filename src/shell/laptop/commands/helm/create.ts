@@ -3,7 +3,7 @@
 import { resolvePath } from '../../../../sim/k8s/kubectl/paths.ts';
 import { goQuote } from '../../../../sim/lib/go-quote.ts';
 import { baseName } from '../../../../sim/lib/paths.ts';
-import { perform } from '../../perform.ts';
+import { perform } from '../../gateway/perform.ts';
 import { HelmError } from './errors.ts';
 import type { HelmRun } from './run.ts';
 import { starterChart } from './starter-chart.ts';

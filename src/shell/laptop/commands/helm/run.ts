@@ -7,7 +7,7 @@ import { type Flags, globalFlags, parseFlags, parseSpecs } from '../../../../sim
 import { Session } from '../../../../sim/k8s/kubectl/session.ts';
 import { errorMessage } from '../../../../sim/lib/engine/error-message.ts';
 import { goQuote } from '../../../../sim/lib/go-quote.ts';
-import { perform } from '../../perform.ts';
+import { perform } from '../../gateway/perform.ts';
 import { HelmError } from './errors.ts';
 import type { TemplateEnvironment } from './templates/format-functions.ts';
 import type { Warn } from './values.ts';

@@ -10,7 +10,7 @@ import { objects, text } from '../../../../sim/lib/fields.ts';
 import { goQuote } from '../../../../sim/lib/go-quote.ts';
 import { isRecord } from '../../../../sim/lib/is-record.ts';
 import { isStrictVersion } from '../../../../sim/lib/versions/semver.ts';
-import { perform } from '../../perform.ts';
+import { perform } from '../../gateway/perform.ts';
 import { type Chart, chartName, definitionsOf, isVersion, loadChart } from './chart.ts';
 import { HelmError, NotSimulated } from './errors.ts';
 import { mergeMaps, type Values } from './merge-maps.ts';

@@ -5,7 +5,7 @@
 
 import { resolvePath } from '../../../../sim/k8s/kubectl/paths.ts';
 import { matchesGlob } from '../../../../sim/lib/regex/glob.ts';
-import { perform } from '../../perform.ts';
+import { perform } from '../../gateway/perform.ts';
 import { HelmError } from './errors.ts';
 import { prepareInstall } from './prepare.ts';
 import { splitManifests } from './releases/manifests.ts';

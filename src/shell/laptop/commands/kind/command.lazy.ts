@@ -1,6 +1,6 @@
 /** `kind` on the laptop. It loads images, and says what to do instead of its other commands. */
 
-import type { CommandIo } from '../../command.ts';
+import type { CommandIo } from '../../context/command.ts';
 import { refuseProgram } from '../help.ts';
 import { refuseArchive, refuseWithoutFolder } from '../load-image.ts';
 import { explainKindConfig } from './config.ts';

@@ -4,9 +4,9 @@ import { objects, text } from '../../../../sim/lib/fields.ts';
 import { isRecord, type JsonObject } from '../../../../sim/lib/is-record.ts';
 import { resolvePath } from '../../../../sim/lib/paths.ts';
 import { loadYamlDocuments } from '../../../../sim/lib/yaml/load.ts';
-import { type CommandIo, notSimulated } from '../../command.ts';
-import { nameList } from '../../home/name-list.ts';
-import { ownWords } from '../../own-words.ts';
+import { type CommandIo, notSimulated } from '../../context/command.ts';
+import { nameList } from '../../text/name-list.ts';
+import { ownWords } from '../../text/own-words.ts';
 import { mainNodeOf, nodesOf } from '../minikube/invocation.ts';
 
 const MAX_NAMED_NODES = 6;

@@ -1,7 +1,8 @@
 /** `kind load docker-image`. @source sigs.k8s.io/kind pkg/cmd/kind/load/docker-image */
 
 import { scanFlags } from '../../../../sim/lib/flags/scan.ts';
-import { type CommandIo, fail, INTERRUPTED, notSimulated } from '../../command.ts';
+import { type CommandIo, fail, notSimulated } from '../../context/command.ts';
+import { INTERRUPTED } from '../../terminals/ctrl-c.ts';
 import { hasImage, importImage, provideImage } from '../load-image.ts';
 import { isOn, nodesOf } from '../minikube/invocation.ts';
 

@@ -12,7 +12,7 @@ import { toYaml } from '../../../../sim/k8s/kubectl/output/yaml.ts';
 import { integer, objects, text } from '../../../../sim/lib/fields.ts';
 import type { JsonObject } from '../../../../sim/lib/is-record.ts';
 import { yamlOf } from '../../../../sim/lib/yaml/sorted-yaml.ts';
-import type { CommandIo } from '../../command.ts';
+import type { CommandIo } from '../../context/command.ts';
 import { type ClusterClient, createOrUpdate } from './cluster-client.ts';
 import { parseDocument } from './options.ts';
 import type { Patcher } from './patches.ts';

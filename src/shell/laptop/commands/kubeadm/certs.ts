@@ -12,8 +12,8 @@ import {
 } from '../../../../sim/lib/certificates/certificate.ts';
 import { columns } from '../../../../sim/lib/text-columns.ts';
 import { formatDate } from '../../../../sim/lib/time/strftime.ts';
-import { type CommandIo, fail, notSimulated } from '../../command.ts';
-import { machineOf } from '../../machine-state.ts';
+import { type CommandIo, fail, notSimulated } from '../../context/command.ts';
+import { machineOf } from '../../context/machine-state.ts';
 import { kubeadmFlags } from './flags.ts';
 import { certsHelp, renewHelp } from './help.ts';
 import { writeFile } from './node-files.ts';

@@ -3,7 +3,7 @@
 import { KubectlError, RawExit } from '../../../../sim/k8s/kubectl/errors.ts';
 import { toYaml } from '../../../../sim/k8s/kubectl/output/yaml.ts';
 import { clientVersionOf } from '../../../../sim/k8s/kubectl/read/cluster-info.ts';
-import { type CommandIo, fail, notSimulated } from '../../command.ts';
+import { type CommandIo, fail, notSimulated } from '../../context/command.ts';
 import { certsCommand } from './certs.ts';
 import { commandHelp } from './command-help.ts';
 import { configCommand } from './config.ts';

@@ -9,7 +9,7 @@ import { toYaml } from '../../../../sim/k8s/kubectl/output/yaml.ts';
 import { logPrefix } from '../../../../sim/k8s/kubectl/request-log.ts';
 import { isRecord, type JsonObject } from '../../../../sim/lib/is-record.ts';
 import { resolvePath } from '../../../../sim/lib/paths.ts';
-import type { CommandIo } from '../../command.ts';
+import type { CommandIo } from '../../context/command.ts';
 import type { ClusterClient } from './cluster-client.ts';
 import type { Directories } from './node-files.ts';
 

@@ -8,7 +8,7 @@ import { peerUrl } from '../../../../sim/cluster/bootstrap/static-pods.ts';
 import type { EtcdMember } from '../../../../sim/k8s/api/protocols/etcd-maintenance.ts';
 import { KubectlError } from '../../../../sim/k8s/kubectl/errors.ts';
 import { objects, record, text } from '../../../../sim/lib/fields.ts';
-import type { CommandIo } from '../../command.ts';
+import type { CommandIo } from '../../context/command.ts';
 import { type EtcdClient, openClient } from '../etcdctl/client.ts';
 import { EtcdctlError } from '../etcdctl/errors.ts';
 import { parseOptions } from '../etcdctl/options.ts';

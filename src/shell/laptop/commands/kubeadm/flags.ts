@@ -5,7 +5,7 @@ import { type Flags, parseFlags, parseSpecs } from '../../../../sim/k8s/kubectl/
 import { toYaml } from '../../../../sim/k8s/kubectl/output/yaml.ts';
 import { type IdleFlags, noticesOfUse, unsimulatedUse } from '../../../../sim/lib/flags/idle-flags.ts';
 import type { JsonObject } from '../../../../sim/lib/is-record.ts';
-import type { CommandIo } from '../../command.ts';
+import type { CommandIo } from '../../context/command.ts';
 import { notSimulatedError } from './options.ts';
 
 export const GLOBAL_FLAGS = "rootfs='' v v=0 vmodule=''";

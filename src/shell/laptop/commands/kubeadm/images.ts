@@ -4,8 +4,8 @@
  */
 import { KubectlError } from '../../../../sim/k8s/kubectl/errors.ts';
 import { logPrefix } from '../../../../sim/k8s/kubectl/request-log.ts';
-import type { CommandIo } from '../../command.ts';
-import { machineOf } from '../../machine-state.ts';
+import type { CommandIo } from '../../context/command.ts';
+import { machineOf } from '../../context/machine-state.ts';
 import { report } from './preflight.ts';
 
 /** Pulls those that are not there yet, one after the other. @param phase  printed before each line */

@@ -27,8 +27,8 @@ import { parseCertificates, publicKeyHash } from '../../../../sim/lib/certificat
 import type { JsonObject } from '../../../../sim/lib/is-record.ts';
 import { resolvePath } from '../../../../sim/lib/paths.ts';
 import { sorted, yamlOf } from '../../../../sim/lib/yaml/sorted-yaml.ts';
-import type { CommandIo } from '../../command.ts';
-import { machineOf } from '../../machine-state.ts';
+import type { CommandIo } from '../../context/command.ts';
+import { machineOf } from '../../context/machine-state.ts';
 import { corednsFor, install } from './addons.ts';
 import { type ClusterClient, clientOf, createOrUpdate, markControlPlane } from './cluster-client.ts';
 import { dryRunClient, dryRunDirectories, printFile } from './dry-run.ts';

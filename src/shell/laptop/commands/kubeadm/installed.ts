@@ -2,8 +2,8 @@
 
 import { KUBERNETES_VERSION } from '../../../../sim/cluster/spec/releases.ts';
 import { installedVersion } from '../../../../sim/lib/linux/packages.ts';
-import type { CommandIo } from '../../command.ts';
-import { machineOf } from '../../machine-state.ts';
+import type { CommandIo } from '../../context/command.ts';
+import { machineOf } from '../../context/machine-state.ts';
 
 /** @returns `v1.36.2` */
 export function versionOf(io: CommandIo, name: 'kubeadm' | 'kubectl' | 'kubelet'): string {

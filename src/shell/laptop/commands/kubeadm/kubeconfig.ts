@@ -3,8 +3,8 @@
 import { userKubeconfig } from '../../../../sim/cluster/bootstrap/kubeconfigs.ts';
 import { PKI } from '../../../../sim/cluster/bootstrap/pki.ts';
 import { KubectlError } from '../../../../sim/k8s/kubectl/errors.ts';
-import type { CommandIo } from '../../command.ts';
-import { machineOf } from '../../machine-state.ts';
+import type { CommandIo } from '../../context/command.ts';
+import { machineOf } from '../../context/machine-state.ts';
 import { kubeadmFlags } from './flags.ts';
 import { keySource, pkiOf } from './node-files.ts';
 import { clusterFrom, documentOf, parseDocuments, readFile } from './options.ts';

@@ -18,8 +18,8 @@ import { KubectlError } from '../../../../sim/k8s/kubectl/errors.ts';
 import { nextFloat, randomStream } from '../../../../sim/kernel/random.ts';
 import type { Authority } from '../../../../sim/lib/certificates/certificate.ts';
 import { newKeyId, parseCertificates, tokenKeyPair } from '../../../../sim/lib/certificates/certificate.ts';
-import type { CommandIo } from '../../command.ts';
-import { machineOf } from '../../machine-state.ts';
+import type { CommandIo } from '../../context/command.ts';
+import { machineOf } from '../../context/machine-state.ts';
 import type { Patcher } from './patches.ts';
 
 /** Where kubeadm writes. A dry run has one temporary directory for everything. */

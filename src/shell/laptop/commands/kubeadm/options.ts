@@ -25,8 +25,8 @@ import { badGoDuration, parseGoDuration } from '../../../../sim/lib/time/time.ts
 import { parseKubernetesVersion } from '../../../../sim/lib/versions/kubernetes-version.ts';
 import { splitYamlDocuments } from '../../../../sim/lib/yaml/documents.ts';
 import { loadYaml } from '../../../../sim/lib/yaml/load.ts';
-import type { CommandIo } from '../../command.ts';
-import { machineOf } from '../../machine-state.ts';
+import type { CommandIo } from '../../context/command.ts';
+import { machineOf } from '../../context/machine-state.ts';
 import { KUBEADM_FIELDS } from './fields.ts';
 import { versionOf } from './installed.ts';
 

@@ -10,8 +10,8 @@ import { resolvePath } from '../../../../sim/lib/paths.ts';
 import { steadyRegex } from '../../../../sim/lib/regex/steady-regex.ts';
 import { loadYamlDocuments } from '../../../../sim/lib/yaml/load.ts';
 import { yamlOf } from '../../../../sim/lib/yaml/sorted-yaml.ts';
-import type { CommandIo } from '../../command.ts';
-import { machineOf } from '../../machine-state.ts';
+import type { CommandIo } from '../../context/command.ts';
+import { machineOf } from '../../context/machine-state.ts';
 import { parseDocument } from './options.ts';
 
 /** Applies the patches for a target, such as `etcd`, to its YAML. @throws KubectlError */

@@ -7,8 +7,8 @@ import { type ClusterConfiguration, etcdDataDir } from '../../../../sim/cluster/
 import { minorOf } from '../../../../sim/cluster/spec/releases.ts';
 import { KubectlError } from '../../../../sim/k8s/kubectl/errors.ts';
 import { isSwapOn, SWAPS } from '../../../../sim/kernel/files/swap.ts';
-import type { CommandIo } from '../../command.ts';
-import { machineOf, openPorts } from '../../machine-state.ts';
+import type { CommandIo } from '../../context/command.ts';
+import { machineOf, openPorts } from '../../context/machine-state.ts';
 import { versionOf } from './installed.ts';
 import { until } from './until.ts';
 

@@ -7,8 +7,8 @@ import { type ClusterConfiguration, etcdDataDir } from '../../../../sim/cluster/
 import { KubectlError } from '../../../../sim/k8s/kubectl/errors.ts';
 import { logPrefix } from '../../../../sim/k8s/kubectl/request-log.ts';
 import { text } from '../../../../sim/lib/fields.ts';
-import type { CommandIo } from '../../command.ts';
-import { machineOf } from '../../machine-state.ts';
+import type { CommandIo } from '../../context/command.ts';
+import { machineOf } from '../../context/machine-state.ts';
 import { type ClusterClient, clientOf, readConfigMap } from './cluster-client.ts';
 import { dryRunClient } from './dry-run.ts';
 import { etcdOf, removeMember } from './etcd.ts';

@@ -1,6 +1,6 @@
 /** Polling, as kubeadm does it. */
 import { RawExit } from '../../../../sim/k8s/kubectl/errors.ts';
-import type { CommandIo } from '../../command.ts';
+import type { CommandIo } from '../../context/command.ts';
 
 /** @returns how long it took in milliseconds; undefined if the condition was not met in time */
 export async function until(

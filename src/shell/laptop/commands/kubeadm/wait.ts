@@ -5,7 +5,7 @@
 
 import { KubectlError } from '../../../../sim/k8s/kubectl/errors.ts';
 import { formatGoDuration } from '../../../../sim/lib/time/time.ts';
-import type { CommandIo } from '../../command.ts';
+import type { CommandIo } from '../../context/command.ts';
 import type { ClusterClient } from './cluster-client.ts';
 import { until } from './until.ts';
 

@@ -7,9 +7,10 @@ import { addonObjects } from '../../../../sim/cluster/bootstrap/addon-objects.ts
 import { minikubeStorageObjects } from '../../../../sim/cluster/bootstrap/minikube-storage.ts';
 import type { ChosenAddons } from '../../../../sim/cluster/spec/addons.ts';
 import { yamlOf } from '../../../../sim/lib/yaml/sorted-yaml.ts';
-import { quote } from '../../bash-text.ts';
-import { type CommandIo, fail, INTERRUPTED, notSimulated } from '../../command.ts';
-import { knownUrl } from '../../urls/known-urls.ts';
+import { type CommandIo, fail, notSimulated } from '../../context/command.ts';
+import { knownUrl } from '../../network/urls/known-urls.ts';
+import { INTERRUPTED } from '../../terminals/ctrl-c.ts';
+import { quote } from '../../text/bash-text.ts';
 import { boxedTable, exitDueTo, type Invocation, kubectl, mainNodeOf, type Subcommand } from './invocation.ts';
 
 interface MinikubeAddon {

@@ -1,8 +1,8 @@
 /** `minikube` on the laptop, for the tutorials that begin with it. It creates no cluster: it works on the simulated one, through kubectl and ssh. */
 
 import { scanFlags } from '../../../../sim/lib/flags/scan.ts';
-import { quote } from '../../bash-text.ts';
-import { type CommandIo, fail, notSimulated } from '../../command.ts';
+import { type CommandIo, fail, notSimulated } from '../../context/command.ts';
+import { quote } from '../../text/bash-text.ts';
 import { addonsDisable, addonsEnable, addonsList } from './addons.ts';
 import { imageLoad } from './image.ts';
 import type { Subcommand } from './invocation.ts';

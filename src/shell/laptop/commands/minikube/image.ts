@@ -1,6 +1,6 @@
 /** `minikube image load`. @source cmd/minikube/cmd/image.go */
 
-import { INTERRUPTED } from '../../command.ts';
+import { INTERRUPTED } from '../../terminals/ctrl-c.ts';
 import { importImage, provideImage, refuseArchive, refuseWithoutFolder } from '../load-image.ts';
 import { exitDueTo, isOn, nodesOf, type Subcommand } from './invocation.ts';
 

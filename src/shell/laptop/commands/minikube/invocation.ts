@@ -1,9 +1,9 @@
 /** What the subcommands of minikube share. */
 
 import { allHostsOf } from '../../../../sim/cluster/world.ts';
-import { quote } from '../../bash-text.ts';
-import { type CommandIo, type CommandOutput, fail } from '../../command.ts';
-import { stateOf } from '../../machine-state.ts';
+import { type CommandIo, type CommandOutput, fail } from '../../context/command.ts';
+import { stateOf } from '../../context/machine-state.ts';
+import { quote } from '../../text/bash-text.ts';
 import type { MinikubeWords } from './words.ts';
 
 export interface Invocation {

@@ -3,8 +3,9 @@
  * @source cmd/minikube/cmd/{ip,ssh,start,stop,status}.go
  */
 
-import { quote } from '../../bash-text.ts';
-import { INTERRUPTED, notSimulated } from '../../command.ts';
+import { notSimulated } from '../../context/command.ts';
+import { INTERRUPTED } from '../../terminals/ctrl-c.ts';
+import { quote } from '../../text/bash-text.ts';
 import { enableDefaultStorage } from './addons.ts';
 import { exitDueTo, type Invocation, isOn, kubectl, mainNodeOf, nodesOf, type Subcommand } from './invocation.ts';
 

@@ -3,7 +3,7 @@
  * @source cmd/minikube/cmd/{service,service_list}.go, pkg/minikube/service/service.go
  */
 
-import { type CommandIo, fail, notSimulated } from '../../command.ts';
+import { type CommandIo, fail, notSimulated } from '../../context/command.ts';
 import { boxedTable, exitDueTo, kubectl, mainNodeOf, type Subcommand } from './invocation.ts';
 
 interface Service {

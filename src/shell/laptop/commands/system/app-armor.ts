@@ -14,9 +14,9 @@ import {
 } from '../../../../sim/linux/container/app-armor.ts';
 import { containerConfigOf } from '../../../../sim/linux/container/container-process.ts';
 import { capabilityList } from '../../../../sim/linux/container/tools/privileges.ts';
-import { type CommandIo, fail, notSimulated, type ShellCommand } from '../../command.ts';
-import { pidOf, processesOf } from '../../machine-state.ts';
-import { commandFlags } from '../command-flags.ts';
+import { type CommandIo, fail, notSimulated, type ShellCommand } from '../../context/command.ts';
+import { pidOf, processesOf } from '../../context/machine-state.ts';
+import { commandFlags } from '../shared/command-flags.ts';
 
 async function loaded({ fs }: CommandIo): Promise<Map<string, Mode>> {
   const text = (await fs.exists(LOADED)) ? await fs.readFile(LOADED) : FRESH;

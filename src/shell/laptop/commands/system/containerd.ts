@@ -1,7 +1,7 @@
 /** `containerd config`: prints the default configuration, or the one in use. systemd runs the daemon. */
 import { containerdConfig } from '../../../../sim/cluster/bootstrap/node-files.ts';
-import { notSimulated, type ShellCommand } from '../../command.ts';
-import { machineOf } from '../../machine-state.ts';
+import { notSimulated, type ShellCommand } from '../../context/command.ts';
+import { machineOf } from '../../context/machine-state.ts';
 
 const CONFIG = '/etc/containerd/config.toml';
 

@@ -2,7 +2,7 @@
 
 import { decodeBase64 } from '../../../../sim/lib/base64.ts';
 import { resolvePath } from '../../../../sim/lib/paths.ts';
-import { fail, notSimulated, type ShellCommand } from '../../command.ts';
+import { fail, notSimulated, type ShellCommand } from '../../context/command.ts';
 
 export const gpg: ShellCommand = {
   name: 'gpg',

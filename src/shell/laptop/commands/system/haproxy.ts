@@ -2,7 +2,7 @@
 
 import { resolvePath } from '../../../../sim/lib/paths.ts';
 import { haproxyProblems } from '../../../../sim/linux/haproxy/haproxy-config.ts';
-import { type CommandIo, notSimulated, type ShellCommand } from '../../command.ts';
+import { type CommandIo, notSimulated, type ShellCommand } from '../../context/command.ts';
 
 export const haproxy: ShellCommand = {
   name: 'haproxy',

@@ -10,11 +10,11 @@ import { formatDate } from '../../../../sim/lib/time/strftime.ts';
 import { parseTime } from '../../../../sim/lib/time/time.ts';
 import { absentUnit } from '../../../../sim/linux/systemd/other-units.ts';
 import { type JournalLine, journal, loadedUnits, unitStatus } from '../../../../sim/linux/systemd/systemd-units.ts';
-import { type CommandIo, fail, notSimulated, type ShellCommand } from '../../command.ts';
-import { machineOf, processesOf } from '../../machine-state.ts';
-import { syslogTime } from '../../syslog.ts';
+import { type CommandIo, fail, notSimulated, type ShellCommand } from '../../context/command.ts';
+import { machineOf, processesOf } from '../../context/machine-state.ts';
+import { syslogTime } from '../../text/syslog.ts';
 import { durationMs } from '../clock.ts';
-import { commandFlags } from '../command-flags.ts';
+import { commandFlags } from '../shared/command-flags.ts';
 
 export const JOURNALCTL_FLAGS: Support = {
   works: `-u|--unit: -t|--identifier: -k|--dmesg -b|--boot:? -S|--since: -U|--until: -p|--priority: -g|--grep: -n|--lines: -e|--pager-end --no-tail -f|--follow

@@ -11,9 +11,9 @@ import {
 } from '../../../../sim/lib/linux/kernel-modules.ts';
 import { columns } from '../../../../sim/lib/text-columns.ts';
 import { SYSCTLS } from '../../../../sim/linux/network/host.ts';
-import { type CommandIo, fail, notSimulated, type ShellCommand } from '../../command.ts';
-import { machineOf } from '../../machine-state.ts';
-import { commandFlags } from '../command-flags.ts';
+import { type CommandIo, fail, notSimulated, type ShellCommand } from '../../context/command.ts';
+import { machineOf } from '../../context/machine-state.ts';
+import { commandFlags } from '../shared/command-flags.ts';
 
 export const MODPROBE_FLAGS: Support = {
   works: '-a|--all -r|--remove -n|--dry-run|--show -q|--quiet --first-time -R|--resolve-alias -V|--version -h|--help',

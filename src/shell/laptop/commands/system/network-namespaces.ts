@@ -11,11 +11,11 @@ import {
   type SandboxRecord,
   sandboxRecords,
 } from '../../../../sim/linux/containerd/sandbox-record.ts';
-import { asksForPrompt, quote } from '../../bash-text.ts';
-import { type CommandIo, fail, notSimulated, type ShellCommand } from '../../command.ts';
+import { type CommandIo, fail, notSimulated, type ShellCommand } from '../../context/command.ts';
+import { pidOf, processesOf, stateOf } from '../../context/machine-state.ts';
 import { netnsNameAt } from '../../machine/pod-network.ts';
-import { pidOf, processesOf, stateOf } from '../../machine-state.ts';
-import { commandFlags } from '../command-flags.ts';
+import { asksForPrompt, quote } from '../../text/bash-text.ts';
+import { commandFlags } from '../shared/command-flags.ts';
 import { openShell } from './root-shells.ts';
 
 const NO_FILE = 'No such file or directory';

@@ -7,8 +7,8 @@ import { parentOf, resolvePath } from '../../../../sim/lib/paths.ts';
 import type { NetworkCommand } from '../../../../sim/linux/netfilter/iptables.machine.ts';
 import { IPTABLES_RESTORE_FLAGS, IPTABLES_SAVE_FLAGS } from '../../../../sim/linux/netfilter/tool-flags.ts';
 import { IP_FLAGS } from '../../../../sim/linux/network/ip-command.ts';
-import { type CommandIo, fail, notSimulated, type ShellCommand } from '../../command.ts';
-import { senderOf } from '../../listener.ts';
+import { type CommandIo, fail, notSimulated, type ShellCommand } from '../../context/command.ts';
+import { senderOf } from '../../network/listener.ts';
 import { ipNetns, networkNamed } from './network-namespaces.ts';
 
 async function runTool(

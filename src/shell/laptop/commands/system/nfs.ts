@@ -2,8 +2,8 @@
 import { EXPORTS, type Export, parseExports } from '../../../../sim/addons/nfs-server/exports.ts';
 import { memoryOf } from '../../../../sim/cluster/observe/processes.ts';
 import { unitStatus } from '../../../../sim/linux/systemd/systemd-units.ts';
-import { type CommandIo, notSimulated, type ShellCommand } from '../../command.ts';
-import { machineOf, processesOf } from '../../machine-state.ts';
+import { type CommandIo, notSimulated, type ShellCommand } from '../../context/command.ts';
+import { machineOf, processesOf } from '../../context/machine-state.ts';
 
 const UNIT = 'nfs-server.service';
 const DEFAULTS = ['sync', 'wdelay', 'hide', 'no_subtree_check', 'sec=sys'];

@@ -1,7 +1,7 @@
 /** `sudo`, `su` and an interactive `bash`. Everybody is root already, so they differ only in what the new shell inherits. */
 
-import { asksForPrompt, quote } from '../../bash-text.ts';
-import { type CommandIo, fail, notSimulated, type ShellCommand } from '../../command.ts';
+import { type CommandIo, fail, notSimulated, type ShellCommand } from '../../context/command.ts';
+import { asksForPrompt, quote } from '../../text/bash-text.ts';
 
 interface ShellKind {
   readonly user: string;

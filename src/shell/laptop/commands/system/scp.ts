@@ -6,9 +6,10 @@
 import type { Support } from '../../../../sim/lib/flags/support.ts';
 import { baseName, parentOf, resolvePath } from '../../../../sim/lib/paths.ts';
 import { matchesGlob } from '../../../../sim/lib/regex/glob.ts';
-import { type CommandIo, fail, INTERRUPTED, type ShellCommand } from '../../command.ts';
-import { machineOf } from '../../machine-state.ts';
-import { commandFlags } from '../command-flags.ts';
+import { type CommandIo, fail, type ShellCommand } from '../../context/command.ts';
+import { machineOf } from '../../context/machine-state.ts';
+import { INTERRUPTED } from '../../terminals/ctrl-c.ts';
+import { commandFlags } from '../shared/command-flags.ts';
 import { optionProblem } from './ssh.ts';
 import { connect, routeOf, type SshRoute } from './ssh-connection.ts';
 

@@ -4,9 +4,9 @@ import { SYN_WAIT_SECONDS, TCP_CONNECT_TIMEOUT_MS } from '../../../../sim/kernel
 import type { GivenFlags } from '../../../../sim/lib/flags/read-flags.ts';
 import { ignoredNotices } from '../../../../sim/lib/flags/support.ts';
 import { hostsEntry } from '../../../../sim/lib/network/resolver.ts';
-import type { CommandIo } from '../../command.ts';
-import { machineOf } from '../../machine-state.ts';
-import { addressFor } from '../../resolver.ts';
+import type { CommandIo } from '../../context/command.ts';
+import { machineOf } from '../../context/machine-state.ts';
+import { addressFor } from '../shared/resolver.ts';
 
 const ROUND_TRIP_MS = 40;
 const SSH_PORT = '22';

@@ -1,8 +1,8 @@
 /** `ssh-copy-id`: adds a public key to the authorized keys of another machine. */
 
 import { resolvePath } from '../../../../sim/lib/paths.ts';
-import { quote } from '../../bash-text.ts';
-import { fail, notSimulated, type ShellCommand } from '../../command.ts';
+import { fail, notSimulated, type ShellCommand } from '../../context/command.ts';
+import { quote } from '../../text/bash-text.ts';
 
 const DEFAULT_KEYS = ['ed25519', 'ecdsa', 'rsa'].map((type) => `/root/.ssh/id_${type}.pub`);
 

@@ -7,8 +7,8 @@ import { hashText } from '../../../../sim/kernel/hash.ts';
 import type { GivenFlags } from '../../../../sim/lib/flags/read-flags.ts';
 import type { Support } from '../../../../sim/lib/flags/support.ts';
 import { resolvePath } from '../../../../sim/lib/paths.ts';
-import { type CommandIo, fail, type ShellCommand } from '../../command.ts';
-import { commandFlags } from '../command-flags.ts';
+import { type CommandIo, fail, type ShellCommand } from '../../context/command.ts';
+import { commandFlags } from '../shared/command-flags.ts';
 import { optionProblem } from './ssh.ts';
 
 /** Type → name in the public key, default bits, and bytes of the public key. */

@@ -3,10 +3,11 @@
 import { readFlags } from '../../../../sim/lib/flags/read-flags.ts';
 import type { FlagError } from '../../../../sim/lib/flags/scan.ts';
 import type { Support } from '../../../../sim/lib/flags/support.ts';
-import { quote } from '../../bash-text.ts';
-import { fail, INTERRUPTED, notSimulated, type ShellCommand } from '../../command.ts';
-import type { Screen } from '../../machine/console.ts';
-import { commandFlags } from '../command-flags.ts';
+import { fail, notSimulated, type ShellCommand } from '../../context/command.ts';
+import type { Screen } from '../../context/machine-shell.ts';
+import { INTERRUPTED } from '../../terminals/ctrl-c.ts';
+import { quote } from '../../text/bash-text.ts';
+import { commandFlags } from '../shared/command-flags.ts';
 import { connect, routeOf } from './ssh-connection.ts';
 
 const USAGE = 'usage: ssh [options] destination [command [argument ...]]';

@@ -4,9 +4,9 @@ import { isSwapOn, SWAPS, SWAPS_HEADER, swapLine, swapsOf } from '../../../../si
 import type { GivenFlags } from '../../../../sim/lib/flags/read-flags.ts';
 import type { Support } from '../../../../sim/lib/flags/support.ts';
 import { resolvePath } from '../../../../sim/lib/paths.ts';
-import { type CommandIo, fail, type ShellCommand } from '../../command.ts';
-import { machineOf } from '../../machine-state.ts';
-import { commandFlags } from '../command-flags.ts';
+import { type CommandIo, fail, type ShellCommand } from '../../context/command.ts';
+import { machineOf } from '../../context/machine-state.ts';
+import { commandFlags } from '../shared/command-flags.ts';
 
 function read(io: CommandIo): string {
   return machineOf(io).files.get(SWAPS)?.content ?? SWAPS_HEADER;

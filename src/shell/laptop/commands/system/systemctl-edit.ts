@@ -3,9 +3,9 @@
 import type { GivenFlags } from '../../../../sim/lib/flags/read-flags.ts';
 import { baseName, parentOf } from '../../../../sim/lib/paths.ts';
 import { unitStatus } from '../../../../sim/linux/systemd/systemd-units.ts';
-import { type CommandIo, fail } from '../../command.ts';
-import { machineOf } from '../../machine-state.ts';
-import { editorOf, runEditor } from '../../run-editor.ts';
+import { type CommandIo, fail } from '../../context/command.ts';
+import { machineOf } from '../../context/machine-state.ts';
+import { editorOf, runEditor } from '../shared/run-editor.ts';
 
 const startMark = '### Anything between here and the comment below will become the contents of the drop-in file';
 const endMark = '### Edits below this comment will be discarded';

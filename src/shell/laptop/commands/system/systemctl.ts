@@ -12,10 +12,11 @@ import {
   type UnitVerb,
   unitStatus,
 } from '../../../../sim/linux/systemd/systemd-units.ts';
-import { quote } from '../../bash-text.ts';
-import { type CommandIo, fail, INTERRUPTED, notSimulated, type ShellCommand } from '../../command.ts';
-import { machineOf, stateOf, systemdAge, systemdOf } from '../../machine-state.ts';
-import { commandFlags } from '../command-flags.ts';
+import { type CommandIo, fail, notSimulated, type ShellCommand } from '../../context/command.ts';
+import { machineOf, stateOf, systemdAge, systemdOf } from '../../context/machine-state.ts';
+import { INTERRUPTED } from '../../terminals/ctrl-c.ts';
+import { quote } from '../../text/bash-text.ts';
+import { commandFlags } from '../shared/command-flags.ts';
 import { absentAmong, journalLines, journalText } from './journalctl.ts';
 import { editUnits } from './systemctl-edit.ts';
 

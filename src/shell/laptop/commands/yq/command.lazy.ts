@@ -7,7 +7,7 @@ import { type Process, valuesOf } from '../../../../sim/sh/jq/evaluator.ts';
 import { toJson } from '../../../../sim/sh/jq/json-output.ts';
 import { Parser } from '../../../../sim/sh/jq/parser.ts';
 import { Halt, isLiteral, isTruthy, QueryError, type Value } from '../../../../sim/sh/jq/values.ts';
-import { type CommandIo, fail, notSimulated } from '../../command.ts';
+import { type CommandIo, fail, notSimulated } from '../../context/command.ts';
 import { isCollection, readDocuments, scalarText, yamlLines } from './documents.ts';
 
 const FUNCTIONS =

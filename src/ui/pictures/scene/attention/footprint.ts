@@ -1,7 +1,7 @@
 /** What one typed line has read and changed. It follows from the requests and their answers, never from the line's text, and it is not saved. */
 
 import { spelledOut, targetOnHost } from '../../../../lessons/run/moments/target.ts';
-import type { Activity } from '../../../../shell/laptop/gateway.ts';
+import type { Activity } from '../../../../shell/laptop/gateway/gateway.ts';
 import { revisionOf } from '../../../../sim/cluster/observe/etcd.ts';
 import { definitionCalled } from '../../../../sim/cluster/observe/objects.ts';
 import { type Input, isCacheWrite, isChange, type TypedCommand, type World } from '../../../../sim/cluster/world.ts';

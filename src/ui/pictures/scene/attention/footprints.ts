@@ -1,6 +1,6 @@
 /** Keeps the footprints of the latest typed lines. The history decides which lines were undone, and which one was the last at a past moment. */
 
-import type { Gateway } from '../../../../shell/laptop/gateway.ts';
+import type { Gateway } from '../../../../shell/laptop/gateway/gateway.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { History } from '../../../cluster/time/history.ts';
 import type { TypedCommand } from '../../../cluster/time/history-view.ts';

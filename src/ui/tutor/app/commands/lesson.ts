@@ -1,6 +1,6 @@
 /** The effects on a lesson that also need the workspaces, the list or the project: what opens next, and `undo`. */
 
-import { fileList } from '../../../../shell/laptop/home/name-list.ts';
+import { fileList } from '../../../../shell/laptop/text/name-list.ts';
 import type { DifferenceView, UndoneCommand } from '../../../cluster/time/history-view.ts';
 import { clip } from '../../../words/line.ts';
 import { offerAgainFrom } from '../../modes/lesson/commands.ts';

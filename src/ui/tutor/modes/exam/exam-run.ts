@@ -8,7 +8,7 @@ import type { Sitting } from '../../../../lessons/exam/sitting.ts';
 import type { OpenedLessons } from '../../../../lessons/format/load/open-lessons.ts';
 import { loadSkills } from '../../../../lessons/skills/load-skills.ts';
 import type { Files } from '../../../../platform/files.ts';
-import type { ShellOptions } from '../../../../shell/laptop/shell.ts';
+import type { ShellOptions } from '../../../../shell/laptop/prompt/shell.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { WorldProvider } from '../../live-cluster/provider.ts';
 import type { ExamStore } from '../../saving/exam/exam-store.ts';

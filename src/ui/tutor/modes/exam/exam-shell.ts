@@ -1,6 +1,6 @@
 /** Adds the command `exam` to the shell of a task. */
 
-import { isOutermost } from '../../../../shell/laptop/place.ts';
+import { isOutermost } from '../../../../shell/laptop/terminals/place.ts';
 import type { TutorShell } from '../../../cluster/tutor-shell.ts';
 import type { ExamChannel } from './exam.machine.ts';
 import type { ExamView } from './exam-view.ts';

@@ -1,6 +1,6 @@
 /** The command lines that a practice exam handles or refuses, and its answers. */
 
-import { fail, type ShellCommand } from '../../../../shell/laptop/command.ts';
+import { fail, type ShellCommand } from '../../../../shell/laptop/context/command.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { readWord } from '../../core/tutor-words.ts';
 import { type ExamTaskView, stateOfTask } from './exam-view.ts';

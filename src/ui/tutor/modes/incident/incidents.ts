@@ -29,7 +29,7 @@ import { enter } from '../../../../lessons/start/prepare.ts';
 import { setUp } from '../../../../lessons/start/set-up.ts';
 import type { OnPreview } from '../../../../lessons/texts/preview.ts';
 import type { Files } from '../../../../platform/files.ts';
-import type { ShellOptions } from '../../../../shell/laptop/shell.ts';
+import type { ShellOptions } from '../../../../shell/laptop/prompt/shell.ts';
 import { type OpenedLesson, savedRunOf } from '../../saving/clusters/saved-lesson.ts';
 
 export interface OpenedIncident {

@@ -7,7 +7,7 @@ import { previewOfExercise } from '../../../../lessons/skills/preview.ts';
 import type { Skill } from '../../../../lessons/skills/skill.ts';
 import type { OnPreview } from '../../../../lessons/texts/preview.ts';
 import { InputError } from '../../../../platform/input-error.ts';
-import type { ShellOptions } from '../../../../shell/laptop/shell.ts';
+import type { ShellOptions } from '../../../../shell/laptop/prompt/shell.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import type { TextPage, TextPageView } from '../course/text-page.ts';

@@ -5,7 +5,7 @@ import type { Project, ProjectFiles, Stage, StageResult } from '../../../../less
 import { excerpt } from '../../../../lessons/goals/lack.ts';
 import { hasManifestEnding } from '../../../../lessons/projects/manifests.ts';
 import type { LocalizedText } from '../../../../lessons/texts/localized-text.ts';
-import { fileList } from '../../../../shell/laptop/home/name-list.ts';
+import { fileList } from '../../../../shell/laptop/text/name-list.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { literal } from '../../../words/markdown.ts';
 import type { OverwrittenFile } from '../../prompt/overwritten.ts';

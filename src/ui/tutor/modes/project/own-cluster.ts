@@ -9,7 +9,7 @@ import { watchRewinds } from '../../../../lessons/run/rewinds.ts';
 import type { Prepared } from '../../../../lessons/start/prepare.ts';
 import { fileOfText } from '../../../../platform/shared-folder.ts';
 import type { ScriptLogEntry } from '../../../../shell/laptop/background/script-log.ts';
-import type { Shell } from '../../../../shell/laptop/shell.ts';
+import type { Shell } from '../../../../shell/laptop/prompt/shell.ts';
 import { overwrittenFiles } from '../../prompt/overwritten.ts';
 import { dueStarters } from './files/drafts.ts';
 import { Home } from './files/home.ts';

@@ -2,7 +2,7 @@
 
 import type { LineMessage, ProjectFiles } from '../../../../lessons/format/lesson/project.ts';
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
-import type { LoggedRequest } from '../../../../shell/laptop/background/logged-request.ts';
+import type { LoggedRequest } from '../../../../shell/laptop/gateway/logged-request.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { Scene } from '../../../pictures/scene/scene.ts';
 import type { Mode } from '../lesson/mode.ts';

@@ -1,5 +1,5 @@
 /** The facts with which the coach compares a line, and which of them a remark may reveal. */
-import type { ShellPlace } from '../../../../shell/laptop/place.ts';
+import type { ShellPlace } from '../../../../shell/laptop/terminals/place.ts';
 import type { KubectlFailure } from '../../../../sim/k8s/kubectl/client.ts';
 import { resolvePath } from '../../../../sim/lib/paths.ts';
 import type { ClusterFacts } from '../../../cluster/cluster-facts.ts';

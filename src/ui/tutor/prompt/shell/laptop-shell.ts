@@ -1,8 +1,8 @@
 /** The shell of the simulated laptop, loaded lazily but usable from the first key. */
 
 import { InputError } from '../../../../platform/input-error.ts';
-import { laptopPrompt } from '../../../../shell/laptop/machine/laptop-prompt.ts';
-import { laptopPlace } from '../../../../shell/laptop/place.ts';
+import { laptopPrompt } from '../../../../shell/laptop/prompt/laptop-prompt.ts';
+import { laptopPlace } from '../../../../shell/laptop/terminals/place.ts';
 import type { TutorShell } from '../../../cluster/tutor-shell.ts';
 
 /** Load the shell in the background after this delay, so that loading does not block the first keys. */

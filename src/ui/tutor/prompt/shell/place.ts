@@ -1,6 +1,6 @@
 /** The machine that a command belongs to, and how to get there. */
 
-import { isAtShell, type ShellPlace } from '../../../../shell/laptop/place.ts';
+import { isAtShell, type ShellPlace } from '../../../../shell/laptop/terminals/place.ts';
 
 export const LAPTOP = 'laptop';
 export const HOME = '/root';

@@ -1,5 +1,5 @@
 /** The scrollback as a text for the pager. */
-import { laptopPrompt } from '../../../../shell/laptop/machine/laptop-prompt.ts';
+import { laptopPrompt } from '../../../../shell/laptop/prompt/laptop-prompt.ts';
 import { neutralise, withoutColours } from '../../../words/line.ts';
 import { composeMarkdown, type Painter } from '../../../words/markdown-lines.ts';
 import { holds } from '../../../words/matching.ts';

@@ -1,7 +1,13 @@
 /** Handles keys in the shell pane: editing, running, completing and interrupting commands. Output is added to the scrollback as it arrives. */
 
-import { CLEAR_SCREEN } from '../../../../shell/laptop/clean-text.ts';
-import { isAtShell, isOutermost, isSameLogin, isSamePlace, type ShellPlace } from '../../../../shell/laptop/place.ts';
+import {
+  isAtShell,
+  isOutermost,
+  isSameLogin,
+  isSamePlace,
+  type ShellPlace,
+} from '../../../../shell/laptop/terminals/place.ts';
+import { CLEAR_SCREEN } from '../../../../shell/laptop/text/clean-text.ts';
 import type { KubectlFailure } from '../../../../sim/k8s/kubectl/client.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import type { PagedPiece } from '../../../../sim/lib/linux/paged-output.ts';

@@ -20,7 +20,7 @@ import { tasksFromText, tasksToText } from '../../../../lessons/exam/stored-task
 import { lastChange } from '../../../../lessons/goals/last-change.ts';
 import { attemptsOfExam } from '../../../../lessons/skills/attempt.ts';
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
-import type { ShellOptions } from '../../../../shell/laptop/shell.ts';
+import type { ShellOptions } from '../../../../shell/laptop/prompt/shell.ts';
 import { hashText } from '../../../../sim/kernel/hash.ts';
 import { SavePace, saveEveryMs } from '../clusters/save-pace.ts';
 import { keepAside } from '../clusters/unopened-session.ts';

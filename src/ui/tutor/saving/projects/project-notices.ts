@@ -3,7 +3,7 @@
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import { describeFolderProblem, type FolderProblem, MAX_BINARY_BYTES } from '../../../../platform/shared-folder.ts';
 import { describeFolderNotice, type FolderNotice } from '../../../../shell/laptop/home/folder-reader.ts';
-import { fileList } from '../../../../shell/laptop/home/name-list.ts';
+import { fileList } from '../../../../shell/laptop/text/name-list.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { saveWords } from '../save-words.ts';
 import type { Refusal } from './changes.ts';

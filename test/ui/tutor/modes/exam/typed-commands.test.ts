@@ -1,7 +1,7 @@
 /** The command `exam`, and the sentences about an exam. */
 
 import { expect, test } from 'vitest';
-import { laptopPlace } from '../../../../../src/shell/laptop/place.ts';
+import { laptopPlace } from '../../../../../src/shell/laptop/terminals/place.ts';
 import { withExamCommand } from '../../../../../src/ui/tutor/modes/exam/exam-shell.ts';
 import {
   describeExamNotice,

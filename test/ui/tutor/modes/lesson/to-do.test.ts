@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { laptopPlace } from '../../../../../src/shell/laptop/place.ts';
+import { laptopPlace } from '../../../../../src/shell/laptop/terminals/place.ts';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { nextActionOf } from '../../../../../src/ui/tutor/app/views/next-action.ts';
 import type { ViewModel } from '../../../../../src/ui/tutor/app/views/view-model.ts';

@@ -4,7 +4,7 @@ import { expect, test, vi } from 'vitest';
 import type { Project, Stage, StageResult } from '../../../../../src/lessons/format/lesson/project.ts';
 import type { BackgroundListeners } from '../../../../../src/lessons/projects/outside-command.ts';
 import type { ScriptLogEntry } from '../../../../../src/shell/laptop/background/script-log.ts';
-import { laptopPlace } from '../../../../../src/shell/laptop/place.ts';
+import { laptopPlace } from '../../../../../src/shell/laptop/terminals/place.ts';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import type { ViewModel } from '../../../../../src/ui/tutor/app/views/view-model.ts';
 import { adviceOfMode, decliningWordOf } from '../../../../../src/ui/tutor/modes/lesson/to-do.ts';

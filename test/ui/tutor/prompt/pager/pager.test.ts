@@ -1,6 +1,6 @@
 /** The pager's keys and view on a small text, 10 columns by 4 rows. */
 import { expect, test } from 'vitest';
-import { laptopPrompt } from '../../../../../src/shell/laptop/machine/laptop-prompt.ts';
+import { laptopPrompt } from '../../../../../src/shell/laptop/prompt/laptop-prompt.ts';
 import type { PagerCall } from '../../../../../src/sim/lib/linux/paged-output.ts';
 import { pagerKeyOf } from '../../../../../src/ui/tutor/app/views/keymap.ts';
 import { pasteInPager, pressPagerKey } from '../../../../../src/ui/tutor/prompt/pager/keys.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { html } from '../../../../../src/host/cli/export/html.ts';
 import { safeMarkdown } from '../../../../../src/host/cli/export/markdown.ts';
 import { commandBlock } from '../../../../../src/lessons/texts/commands-in.ts';
-import { laptopPrompt } from '../../../../../src/shell/laptop/machine/laptop-prompt.ts';
+import { laptopPrompt } from '../../../../../src/shell/laptop/prompt/laptop-prompt.ts';
 import { createTheme } from '../../../../../src/ui/ink/theme.ts';
 import { paginate } from '../../../../../src/ui/ink/work/pages.ts';
 import { spoken } from '../../../../../src/ui/plain/plain-screen.ts';

@@ -2,8 +2,8 @@
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { InputError } from '../../../../../src/platform/input-error.ts';
-import { CLEAR_SCREEN } from '../../../../../src/shell/laptop/clean-text.ts';
-import { laptopPrompt } from '../../../../../src/shell/laptop/machine/laptop-prompt.ts';
+import { laptopPrompt } from '../../../../../src/shell/laptop/prompt/laptop-prompt.ts';
+import { CLEAR_SCREEN } from '../../../../../src/shell/laptop/text/clean-text.ts';
 import type { TutorShell } from '../../../../../src/ui/cluster/tutor-shell.ts';
 import { laptopShell } from '../../../../../src/ui/tutor/prompt/shell/laptop-shell.ts';
 import {

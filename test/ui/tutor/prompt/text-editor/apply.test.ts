@@ -2,8 +2,8 @@
 import { beforeAll, expect, test } from 'vitest';
 import { applyProblems } from '../../../../../src/lessons/run/manifests/refusals.ts';
 import { type Problem, syntaxProblems } from '../../../../../src/lessons/run/manifests/syntax.ts';
-import { createGateway } from '../../../../../src/shell/laptop/gateway.ts';
-import { createShell } from '../../../../../src/shell/laptop/shell.ts';
+import { createGateway } from '../../../../../src/shell/laptop/gateway/gateway.ts';
+import { createShell } from '../../../../../src/shell/laptop/prompt/shell.ts';
 import { isManifest } from '../../../../../src/ui/tutor/prompt/text-editor/manifest-files.ts';
 import { openLaptop, say } from '../../../../shell/laptop/transcript.ts';
 

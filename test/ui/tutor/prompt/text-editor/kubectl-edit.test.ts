@@ -1,7 +1,7 @@
 /** `kubectl edit` with the built-in editor, against the simulated API server. */
 import { beforeAll, expect, test } from 'vitest';
-import { createGateway } from '../../../../../src/shell/laptop/gateway.ts';
-import { createShell } from '../../../../../src/shell/laptop/shell.ts';
+import { createGateway } from '../../../../../src/shell/laptop/gateway/gateway.ts';
+import { createShell } from '../../../../../src/shell/laptop/prompt/shell.ts';
 import { withAdvice } from '../../../../../src/ui/tutor/prompt/coach/manifests.ts';
 import { openDocument, type TextDocument } from '../../../../../src/ui/tutor/prompt/text-editor/document.ts';
 import { openLaptop, say } from '../../../../shell/laptop/transcript.ts';

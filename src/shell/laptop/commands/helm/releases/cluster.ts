@@ -15,7 +15,7 @@ import { nameOf, namespaceOf, objects, record, text, withField } from '../../../
 import { goQuote } from '../../../../../sim/lib/go-quote.ts';
 import { integersIn } from '../../../../../sim/lib/go-template/values.ts';
 import type { JsonObject } from '../../../../../sim/lib/is-record.ts';
-import { perform } from '../../../perform.ts';
+import { perform } from '../../../gateway/perform.ts';
 import { HelmError } from '../errors.ts';
 import type { LookupKey } from '../templates/render.ts';
 import type { Capabilities } from '../templates/template-data.ts';

@@ -7,7 +7,7 @@ import { type WaitDecision, waitFor } from '../../../../../sim/k8s/kubectl/read/
 import { at, has, integer, objects, text } from '../../../../../sim/lib/fields.ts';
 import type { JsonObject } from '../../../../../sim/lib/is-record.ts';
 import { parseTime } from '../../../../../sim/lib/time/time.ts';
-import { perform } from '../../../perform.ts';
+import { perform } from '../../../gateway/perform.ts';
 import { HelmError } from '../errors.ts';
 import type { Cluster, ReleaseObject } from './cluster.ts';
 

@@ -14,7 +14,7 @@ import { isRecord, type JsonObject } from '../../../../../sim/lib/is-record.ts';
 import { goEscape } from '../../../../../sim/lib/json-text.ts';
 import { goRegex } from '../../../../../sim/lib/regex/go-regex.ts';
 import { parseTime } from '../../../../../sim/lib/time/time.ts';
-import { perform } from '../../../perform.ts';
+import { perform } from '../../../gateway/perform.ts';
 import type { Chart } from '../chart.ts';
 import { HelmError } from '../errors.ts';
 import { nameProblem, reachable } from '../prepare.ts';

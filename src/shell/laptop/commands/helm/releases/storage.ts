@@ -9,7 +9,7 @@ import { decodeBase64, encodeBase64 } from '../../../../../sim/lib/base64.ts';
 import { errorMessage } from '../../../../../sim/lib/engine/error-message.ts';
 import { objects, record, text } from '../../../../../sim/lib/fields.ts';
 import type { JsonObject } from '../../../../../sim/lib/is-record.ts';
-import { perform } from '../../../perform.ts';
+import { perform } from '../../../gateway/perform.ts';
 import { HelmError } from '../errors.ts';
 import { packRelease, type Release, unpackRelease } from './release.ts';
 

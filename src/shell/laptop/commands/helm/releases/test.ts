@@ -3,7 +3,7 @@
  * @source helm pkg/action/release_testing.go, pkg/cmd/release_testing.go
  */
 
-import { perform } from '../../../perform.ts';
+import { perform } from '../../../gateway/perform.ts';
 import { HelmError } from '../errors.ts';
 import { nameProblem, reachable } from '../prepare.ts';
 import type { HelmRun } from '../run.ts';

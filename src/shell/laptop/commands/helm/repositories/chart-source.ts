@@ -7,7 +7,7 @@ import { resolvePath } from '../../../../../sim/k8s/kubectl/paths.ts';
 import { errorMessage } from '../../../../../sim/lib/engine/error-message.ts';
 import { text } from '../../../../../sim/lib/fields.ts';
 import { isRecord } from '../../../../../sim/lib/is-record.ts';
-import { perform } from '../../../perform.ts';
+import { perform } from '../../../gateway/perform.ts';
 import { type Chart, loadChart, packedChart, readValues } from '../chart.ts';
 import { HelmError } from '../errors.ts';
 import { mergeMaps, type Values } from '../merge-maps.ts';

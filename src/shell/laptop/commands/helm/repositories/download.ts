@@ -9,7 +9,7 @@ import { texts } from '../../../../../sim/lib/fields.ts';
 import { compareVersions } from '../../../../../sim/lib/versions/order.ts';
 import { parseVersion } from '../../../../../sim/lib/versions/semver.ts';
 import { parseRange } from '../../../../../sim/lib/versions/semver-range.ts';
-import { perform } from '../../../perform.ts';
+import { perform } from '../../../gateway/perform.ts';
 import { isVersion } from '../chart.ts';
 import { HelmError, NotSimulated } from '../errors.ts';
 import type { HelmRun } from '../run.ts';

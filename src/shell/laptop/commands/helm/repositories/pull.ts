@@ -6,7 +6,7 @@
 import { toYaml } from '../../../../../sim/k8s/kubectl/output/yaml.ts';
 import { resolvePath } from '../../../../../sim/k8s/kubectl/paths.ts';
 import { text } from '../../../../../sim/lib/fields.ts';
-import { perform } from '../../../perform.ts';
+import { perform } from '../../../gateway/perform.ts';
 import { chartName, filesOf, isVersion, loadChart } from '../chart.ts';
 import { HelmError } from '../errors.ts';
 import type { HelmRun } from '../run.ts';

@@ -7,7 +7,7 @@ import { resolvePath } from '../../../../../sim/k8s/kubectl/paths.ts';
 import { errorMessage } from '../../../../../sim/lib/engine/error-message.ts';
 import { goQuote } from '../../../../../sim/lib/go-quote.ts';
 import { toJson } from '../../../../../sim/lib/json-text.ts';
-import { perform } from '../../../perform.ts';
+import { perform } from '../../../gateway/perform.ts';
 import { contentOf, packedChart } from '../chart.ts';
 import { HelmError, NotSimulated } from '../errors.ts';
 import { columns, printAs } from '../releases/reports.ts';

@@ -6,7 +6,7 @@
 import { toYaml } from '../../../../../sim/k8s/kubectl/output/yaml.ts';
 import { resolvePath } from '../../../../../sim/k8s/kubectl/paths.ts';
 import { objects, text } from '../../../../../sim/lib/fields.ts';
-import { perform } from '../../../perform.ts';
+import { perform } from '../../../gateway/perform.ts';
 import type { HelmRun } from '../run.ts';
 import { readYamlMap } from '../templates/format-functions.ts';
 

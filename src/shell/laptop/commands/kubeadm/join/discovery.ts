@@ -12,7 +12,7 @@ import { parseCertificates, publicKeyHash } from '../../../../../sim/lib/certifi
 import { text } from '../../../../../sim/lib/fields.ts';
 import { goQuote } from '../../../../../sim/lib/go-quote.ts';
 import type { JsonObject } from '../../../../../sim/lib/is-record.ts';
-import type { CommandIo } from '../../../command.ts';
+import type { CommandIo } from '../../../context/command.ts';
 import { clientTo, readConfigMap } from '../cluster-client.ts';
 
 const TOKEN = /^[a-z0-9]{6}\.[a-z0-9]{16}$/;

@@ -5,8 +5,8 @@
 import { type ClusterConfiguration, imagesOf } from '../../../../../sim/cluster/bootstrap/configuration.ts';
 import { CONTROL_PLANE, MANIFESTS } from '../../../../../sim/cluster/bootstrap/static-pods.ts';
 import { nameOf, objects, text } from '../../../../../sim/lib/fields.ts';
-import type { CommandIo } from '../../../command.ts';
-import { machineOf } from '../../../machine-state.ts';
+import type { CommandIo } from '../../../context/command.ts';
+import { machineOf } from '../../../context/machine-state.ts';
 import type { ClusterClient } from '../cluster-client.ts';
 import type { Check } from '../preflight.ts';
 import { until } from '../until.ts';

@@ -9,7 +9,7 @@ import { nameOf, objects, text } from '../../../../../sim/lib/fields.ts';
 import type { JsonObject } from '../../../../../sim/lib/is-record.ts';
 import { alignTabs } from '../../../../../sim/lib/tabwriter.ts';
 import { isOlder } from '../../../../../sim/lib/versions/kubernetes-version.ts';
-import type { CommandIo } from '../../../command.ts';
+import type { CommandIo } from '../../../context/command.ts';
 import { type ClusterClient, clientOf, readConfigMap } from '../cluster-client.ts';
 import { structuredOutput } from '../flags.ts';
 import { versionOf } from '../installed.ts';

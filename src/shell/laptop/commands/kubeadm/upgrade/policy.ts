@@ -7,7 +7,7 @@ import { minorOf } from '../../../../../sim/cluster/spec/releases.ts';
 import { KubectlError } from '../../../../../sim/k8s/kubectl/errors.ts';
 import { objects, text } from '../../../../../sim/lib/fields.ts';
 import { isOlder } from '../../../../../sim/lib/versions/kubernetes-version.ts';
-import type { CommandIo } from '../../../command.ts';
+import type { CommandIo } from '../../../context/command.ts';
 import type { ClusterClient } from '../cluster-client.ts';
 import { versionOf } from '../installed.ts';
 

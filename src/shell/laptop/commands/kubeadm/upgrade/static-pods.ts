@@ -6,8 +6,8 @@ import { MANIFESTS, staticPodManifests } from '../../../../../sim/cluster/bootst
 import { KubectlError } from '../../../../../sim/k8s/kubectl/errors.ts';
 import { objects, record, text } from '../../../../../sim/lib/fields.ts';
 import { formatDate } from '../../../../../sim/lib/time/strftime.ts';
-import type { CommandIo } from '../../../command.ts';
-import { machineOf, processesOf } from '../../../machine-state.ts';
+import type { CommandIo } from '../../../context/command.ts';
+import { machineOf, processesOf } from '../../../context/machine-state.ts';
 import { renewCertificate } from '../certs.ts';
 import type { ClusterClient } from '../cluster-client.ts';
 import { writeFile } from '../node-files.ts';

@@ -3,7 +3,7 @@
 import { hasRemark } from '../../../../../lessons/run/step-remarks.ts';
 import { type Watcher, Watchers } from '../../../../../lessons/run/watchers.ts';
 import { HOME } from '../../../../../shell/laptop/home/real-files.ts';
-import { isAtShell, isOnMachine, laptopPlace } from '../../../../../shell/laptop/place.ts';
+import { isAtShell, isOnMachine, laptopPlace } from '../../../../../shell/laptop/terminals/place.ts';
 import { baseName } from '../../../../../sim/lib/paths.ts';
 import type { ClusterFacts } from '../../../../cluster/cluster-facts.ts';
 import { cells } from '../../../../words/line.ts';

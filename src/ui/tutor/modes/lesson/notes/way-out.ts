@@ -1,6 +1,6 @@
 /** The text above the prompt while the tutor's words and Enter do not reach the tutor. */
 
-import { isAtShell } from '../../../../../shell/laptop/place.ts';
+import { isAtShell } from '../../../../../shell/laptop/terminals/place.ts';
 import { openingIn } from '../../../prompt/coach/open-input.ts';
 import { coachWords } from '../../../prompt/coach/words.ts';
 import type { LessonModel } from '../step.ts';

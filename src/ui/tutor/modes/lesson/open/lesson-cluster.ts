@@ -3,7 +3,7 @@
 import type { LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
 import { offerBlockFiles } from '../../../../../lessons/run/script/block-files.ts';
 import { shellMovesUpTo } from '../../../../../lessons/run/script/demonstration.ts';
-import type { Shell } from '../../../../../shell/laptop/shell.ts';
+import type { Shell } from '../../../../../shell/laptop/prompt/shell.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../../../sim/lib/memoize-last.ts';
 import type { Focus } from '../../../../pictures/subject/focus.ts';

@@ -7,7 +7,7 @@ import type { SkillStanding } from '../../../../../lessons/skills/learner.ts';
 import type { Prepared } from '../../../../../lessons/start/prepare.ts';
 import type { Files } from '../../../../../platform/files.ts';
 import type { SaveProblem } from '../../../../../platform/save-problem.ts';
-import type { Gateway } from '../../../../../shell/laptop/gateway.ts';
+import type { Gateway } from '../../../../../shell/laptop/gateway/gateway.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
 import type { TutorShell } from '../../../../cluster/tutor-shell.ts';
 import type { Focus } from '../../../../pictures/subject/focus.ts';

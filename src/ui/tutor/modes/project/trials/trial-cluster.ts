@@ -2,7 +2,7 @@
 import { enter } from '../../../../../lessons/start/prepare.ts';
 import type { SharedFiles } from '../../../../../platform/shared-folder.ts';
 import { HOME } from '../../../../../shell/laptop/home/real-files.ts';
-import type { ShellOptions } from '../../../../../shell/laptop/shell.ts';
+import type { ShellOptions } from '../../../../../shell/laptop/prompt/shell.ts';
 import { describeFault, type World } from '../../../../../sim/cluster/world.ts';
 import type { TypedCommand } from '../../../../cluster/time/history-view.ts';
 import { WorldProvider, type WorldProviderOptions } from '../../../live-cluster/provider.ts';

@@ -1,6 +1,6 @@
 /** Makes a trial watchable: its time stands still for a moment whenever a pod or a program has changed. */
 import type { ProgramCopy } from '../../../../../lessons/format/lesson/project.ts';
-import type { Pace } from '../../../../../shell/laptop/gateway.ts';
+import type { Pace } from '../../../../../shell/laptop/gateway/gateway.ts';
 import { isTrue } from '../../../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../../../sim/cluster/world.ts';
 import { all } from '../../../../pictures/subject/objects.ts';

@@ -10,7 +10,7 @@ import type { WaitNews } from '../../../../../lessons/projects/start-wait.ts';
 import { tryStages } from '../../../../../lessons/projects/try-stages.ts';
 import type { RequestLog } from '../../../../../shell/laptop/background/request-log.ts';
 import type { ScriptLog, ScriptLogEntry } from '../../../../../shell/laptop/background/script-log.ts';
-import type { ShellOptions } from '../../../../../shell/laptop/shell.ts';
+import type { ShellOptions } from '../../../../../shell/laptop/prompt/shell.ts';
 import type { World } from '../../../../../sim/cluster/world.ts';
 import type { ProgramView } from '../../../../cluster/parts-view.ts';
 import { literal } from '../../../../words/markdown.ts';

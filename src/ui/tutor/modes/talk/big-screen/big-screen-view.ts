@@ -1,6 +1,6 @@
 /** The content of the big screen at this moment of a talk. The terminal and the page only draw it. */
 import { debriefParts } from '../../../../../lessons/format/lesson/debrief.ts';
-import type { RunningCommand } from '../../../../../shell/laptop/second/second-terminal.ts';
+import type { RunningCommand } from '../../../../../shell/laptop/terminals/second/second-terminal.ts';
 import { memoizeLast } from '../../../../../sim/lib/memoize-last.ts';
 import { splitQuestion } from '../../lesson/view/sentences.ts';
 import { lessonWords } from '../../lesson/words/lesson-words.ts';

@@ -1,6 +1,6 @@
 /** The small pane of a demo's second terminal: in the terminal, on the page and on the followers' phones. */
 
-import type { RunningCommand } from '../../../../../shell/laptop/second/second-terminal.ts';
+import type { RunningCommand } from '../../../../../shell/laptop/terminals/second/second-terminal.ts';
 import { clip, neutralise, neutraliseLine, withoutColours } from '../../../../words/line.ts';
 import type { BigScreenBody } from './big-screen-view.ts';
 

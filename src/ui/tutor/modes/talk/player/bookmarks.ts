@@ -1,5 +1,5 @@
 /** Remembers the cluster and the output at the end of each beat, and returns to them. */
-import { isInput } from '../../../../../shell/laptop/place.ts';
+import { isInput } from '../../../../../shell/laptop/terminals/place.ts';
 import type { World } from '../../../../../sim/cluster/world.ts';
 import type { Moment } from '../../../../cluster/time/history-view.ts';
 import type { WorldProvider } from '../../../live-cluster/provider.ts';

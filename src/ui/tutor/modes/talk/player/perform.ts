@@ -12,7 +12,7 @@ import {
 } from '../../../../../lessons/run/script/unattended.ts';
 import { limitEndless } from '../../../../../lessons/start/time-limit.ts';
 import { nextTurn } from '../../../../../platform/next-turn.ts';
-import { isInput, isOutermost } from '../../../../../shell/laptop/place.ts';
+import { isInput, isOutermost } from '../../../../../shell/laptop/terminals/place.ts';
 import type { Outlook } from '../../../../../sim/lib/linux/outlook.ts';
 import { SECOND } from '../../../../../sim/lib/units.ts';
 import { readWord } from '../../../core/tutor-words.ts';

@@ -4,7 +4,7 @@
  */
 
 import { movesShell } from '../../../../../lessons/run/script/demonstration.ts';
-import { isInput, isOutermost, isSamePlace, type ShellPlace } from '../../../../../shell/laptop/place.ts';
+import { isInput, isOutermost, isSamePlace, type ShellPlace } from '../../../../../shell/laptop/terminals/place.ts';
 import { SECOND } from '../../../../../sim/lib/units.ts';
 import { acts, freshBeatOf, linesOf, opensStep, type Script } from '../script/beats.ts';
 import type { Ending, PlayerPort, Report, Stop, TalkEvent } from '../talk-state.ts';

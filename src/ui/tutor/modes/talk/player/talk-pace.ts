@@ -1,5 +1,5 @@
 /** Decides how fast time passes while a command of a talk waits. */
-import type { Gateway, Pace } from '../../../../../shell/laptop/gateway.ts';
+import type { Gateway, Pace } from '../../../../../shell/laptop/gateway/gateway.ts';
 import type { Outlook } from '../../../../../sim/lib/linux/outlook.ts';
 import type { Stop } from '../talk-state.ts';
 

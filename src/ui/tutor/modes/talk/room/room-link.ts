@@ -2,7 +2,7 @@
 
 import { encode } from 'uqr';
 import { planOfId } from '../../../../../lessons/incidents/plan.ts';
-import { laptopPrompt } from '../../../../../shell/laptop/machine/laptop-prompt.ts';
+import { laptopPrompt } from '../../../../../shell/laptop/prompt/laptop-prompt.ts';
 import { memoizeLast } from '../../../../../sim/lib/memoize-last.ts';
 import type { SpeakerMoment } from '../../../../cluster/time/leader.ts';
 import { textOfInput } from '../../../../cluster/time/mirror.ts';

@@ -1,6 +1,6 @@
 /** The messages between the speaker and the browsers of the audience. `src/host/serve/page/room.ts` carries them. */
 import { NAMES } from '../../../../../lessons/format/task/values.ts';
-import type { RunningCommand } from '../../../../../shell/laptop/second/second-terminal.ts';
+import type { RunningCommand } from '../../../../../shell/laptop/terminals/second/second-terminal.ts';
 import { hashText } from '../../../../../sim/kernel/hash.ts';
 import type { SpeakerMoment } from '../../../../cluster/time/leader.ts';
 import type { VoteOption } from '../big-screen/big-screen-state.ts';

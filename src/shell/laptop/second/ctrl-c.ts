@@ -1,2 +1,0 @@
-/** A demo's way to write Ctrl-C as a command. */
-export const CTRL_C = '^C';
