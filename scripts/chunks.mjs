@@ -34,7 +34,7 @@ const COMMANDS = [
   ...LIBRARY,
   ...APPS,
   ...ADDONS,
-  'shell/why/why.ts',
+  'shell/why/answer/why.ts',
 ];
 
 /** A module goes to the first file whose lists of sources all import it. So no file imports one below it. Rolldown places all other modules. */

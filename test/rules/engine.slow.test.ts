@@ -16,7 +16,7 @@ const EXCEPTIONS: Readonly<Record<string, RegExp>> = {
   // The report of a bug of ours needs the engine's details.
   'src/shell/laptop/prompt/shell.ts': /^catch .*this is our bug/s,
   // The name of a month in the tutor's own text.
-  'src/shell/why/then-and-now.ts': /^Intl\./,
+  'src/shell/why/retired/then-and-now.ts': /^Intl\./,
 };
 
 /** The language defines the results of these exactly. */

@@ -2,6 +2,20 @@
 
 /** By folder below `src`, its entries. An entry imports only those before it. The folder's README, or that of its parent, describes them. */
 export const FLOORS: Readonly<Record<string, readonly string[]>> = {
+  'shell/why': ['words', 'retired', 'core', 'changes', 'readers', 'rules', 'inquiry', 'steps', 'print', 'answer'],
+  'shell/why/rules': [
+    'memory',
+    'overload',
+    'network',
+    'control-plane',
+    'storage',
+    'beliefs',
+    'requests',
+    'workloads',
+    'routes',
+    'cluster',
+  ],
+  'shell/why/steps': ['limits', 'gone', 'evidence', 'trials', 'restarts', 'subjects', 'ahead', 'origins'],
   'shell/laptop': [
     'text',
     'gateway',

@@ -18,8 +18,8 @@ const TESTS = {
 };
 
 test.each<[string, string, (keyof typeof TESTS)[]]>([
-  ['the slow and full tests of its folder', 'src/shell/why/why.ts', ['why', 'whyFull']],
-  ['those of the nearest folder above', 'src/shell/why/origins/deep/new.ts', ['why', 'whyFull']],
+  ['the slow and full tests of its folder', 'src/shell/why/answer/why.ts', ['why', 'whyFull']],
+  ['those of the nearest folder above', 'src/shell/why/steps/deep/new.ts', ['why', 'whyFull']],
   ['those of the subfolders too', 'test/shell/laptop/transcripts/etcd.txt', ['transcripts', 'golden']],
   ['what each folder above it names', 'src/sim/k8s/kubectl/get.ts', ['transcripts', 'golden', 'parity']],
   ['only the slow tests of a folder that is named', 'src/ui/ink/theme.ts', ['keys']],

@@ -1,14 +1,14 @@
 /** Finds the cause of a goal that has failed at grading: by the task's own diagnosis, or else by `why`. */
 import { runInTurns } from '../../platform/next-turn.ts';
 import { createGateway } from '../../shell/laptop/gateway/gateway.ts';
-import type { Finding } from '../../shell/why/finding.ts';
 import {
   deepestReason,
   reasonOfLastRequest,
   reasonOfRequest,
   requestOfUrl,
   sentenceOf,
-} from '../../shell/why/why.lazy.ts';
+} from '../../shell/why/answer/why.lazy.ts';
+import type { Finding } from '../../shell/why/core/finding.ts';
 import { partsOfTarget } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { Predicate, PredicateOf } from '../format/task/goal.ts';

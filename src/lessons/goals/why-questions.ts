@@ -1,5 +1,5 @@
 /** The questions with which `why` explains an unmet predicate. */
-import type { WhyQuestion } from '../../shell/why/proven-origins.ts';
+import type { WhyQuestion } from '../../shell/why/answer/proven-origins.ts';
 import { partsOfTarget } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { matchesSelector, parseSelector } from '../../sim/k8s/api/selector.ts';

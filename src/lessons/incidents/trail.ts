@@ -1,6 +1,6 @@
 /** The learner's trail through an incident: the links seen and the causes repaired. The post-mortem and a room's projector show it. */
 
-import { apiRequestOf } from '../../shell/why/origins/changes.ts';
+import { apiRequestOf } from '../../shell/why/changes/changes.ts';
 import type { LoggedInput } from '../../sim/cluster/world.ts';
 import { findKind } from '../../sim/k8s/api/kinds.ts';
 import type { ResourcePath } from '../../sim/k8s/api/path.ts';

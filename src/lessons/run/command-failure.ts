@@ -2,7 +2,7 @@
 
 import type { EndedCommand } from '../../shell/laptop/context/session-memory.ts';
 import { INTERRUPTED } from '../../shell/laptop/terminals/ctrl-c.ts';
-import { apiRequestOf, isRealChange } from '../../shell/why/origins/changes.ts';
+import { apiRequestOf, isRealChange } from '../../shell/why/changes/changes.ts';
 import { isCacheWrite, isChange, type LoggedInput, type World } from '../../sim/cluster/world.ts';
 import { changesOfRequest } from './moments/object-changes.ts';
 

@@ -1,7 +1,7 @@
 /** Asks `why` about each open goal, and finds the learner's own command among the origins that it proves. */
 import { runInTurns } from '../../platform/next-turn.ts';
-import { isTooLargeToFork } from '../../shell/why/finding.ts';
-import { originsOf, worldWithout } from '../../shell/why/why.lazy.ts';
+import { originsOf, worldWithout } from '../../shell/why/answer/why.lazy.ts';
+import { isTooLargeToFork } from '../../shell/why/core/finding.ts';
 import { indexOfInput, type World } from '../../sim/cluster/world.ts';
 import { hashText } from '../../sim/kernel/hash.ts';
 import type { Lesson } from '../format/lesson/lesson.ts';

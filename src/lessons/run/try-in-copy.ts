@@ -1,6 +1,6 @@
 /** Tries commands in a copy of a learner's cluster, before the tutor proposes them. The copy's shell has no editor and no real files. */
 import { isSamePlace } from '../../shell/laptop/terminals/place.ts';
-import { isTooLargeToFork } from '../../shell/why/finding.ts';
+import { isTooLargeToFork } from '../../shell/why/core/finding.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { type Goal, predicatesIn } from '../format/task/goal.ts';
 import { check, checkGoalIn } from '../goals/goals.ts';

@@ -9,8 +9,8 @@ import { taskOfDraft } from '../../../src/lessons/incidents/task.ts';
 import { symptomIn } from '../../../src/lessons/incidents/visit.ts';
 import { setUp } from '../../../src/lessons/start/set-up.ts';
 import { runIn } from '../../../src/lessons/start/unseen.ts';
+import { verdictOn } from '../../../src/shell/why/answer/verdicts.ts';
 import { sentenceOf } from '../../../src/shell/why/print/sentence.ts';
-import { verdictOn } from '../../../src/shell/why/verdicts.ts';
 import type { Finding } from '../../../src/sim/diagnosis/finding.ts';
 
 const all = openCatalogue(nodeFiles);

@@ -4,7 +4,7 @@ import { writeFiles } from '../../../src/lessons/projects/files.ts';
 import { boot, enter } from '../../../src/lessons/start/prepare.ts';
 import { checkLaws, type Judge, type LawTrial } from '../../../src/lessons/verify/why-laws/laws.ts';
 import { type Answerer, ignoresNames, renamingOf } from '../../../src/lessons/verify/why-laws/renaming.ts';
-import { type Finding, finding } from '../../../src/shell/why/finding.ts';
+import { type Finding, finding } from '../../../src/shell/why/core/finding.ts';
 import { sentenceOf } from '../../../src/shell/why/print/sentence.ts';
 import { fileOn } from '../../../src/sim/cluster/observe/machines.ts';
 import type { World } from '../../../src/sim/cluster/world.ts';

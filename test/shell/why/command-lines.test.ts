@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { commandMistakeIn } from '../../../src/shell/why/evidence/command-lines.ts';
+import { commandMistakeIn } from '../../../src/shell/why/steps/evidence/command-lines.ts';
 
 test.each([
   [['sleep 99'], ['sleep', '99']],

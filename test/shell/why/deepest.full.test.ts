@@ -1,7 +1,7 @@
 /** All rules are asked, and the deepest finding wins. */
 import { describe, expect, test } from 'vitest';
-import { deepest } from '../../../src/shell/why/deepest.ts';
-import { distinct, type Finding, finding } from '../../../src/shell/why/finding.ts';
+import { deepest } from '../../../src/shell/why/core/deepest.ts';
+import { distinct, type Finding, finding } from '../../../src/shell/why/core/finding.ts';
 import { objectRef } from '../../../src/sim/diagnosis/refs.ts';
 import { apply, core, deployment, podSpec, service } from './mistakes.ts';
 import { SLOW, told } from './told.ts';

@@ -1,8 +1,8 @@
 /** The faults of exam courses and on-call shifts, and healthy clusters that resemble them. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { enter } from '../../../src/lessons/start/prepare.ts';
-import { whyEnglish } from '../../../src/shell/why/print/words-en.ts';
-import { whySpanish } from '../../../src/shell/why/print/words-es.ts';
+import { whyEnglish } from '../../../src/shell/why/words/words-en.ts';
+import { whySpanish } from '../../../src/shell/why/words/words-es.ts';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../src/sim/cluster/world.ts';
 import { why, whyAll } from './answers.ts';
 

@@ -1,13 +1,13 @@
 /** Everyday mistakes in manifests, each in a namespace of its own, and the facts that `why` shows about them. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { enter } from '../../../src/lessons/start/prepare.ts';
-import { withEvidence } from '../../../src/shell/why/evidence/evidence.ts';
-import { defined } from '../../../src/shell/why/finding.ts';
-import { investigationOf } from '../../../src/shell/why/investigation.ts';
-import { subjectCalled } from '../../../src/shell/why/named-subject.ts';
-import { whyObject } from '../../../src/shell/why/objects.ts';
+import { defined } from '../../../src/shell/why/core/finding.ts';
+import { investigationOf } from '../../../src/shell/why/inquiry/investigation.ts';
+import { whyObject } from '../../../src/shell/why/inquiry/objects.ts';
 import { linesOf } from '../../../src/shell/why/print/lines.ts';
-import { whyEnglish } from '../../../src/shell/why/print/words-en.ts';
+import { withEvidence } from '../../../src/shell/why/steps/evidence/evidence.ts';
+import { subjectCalled } from '../../../src/shell/why/steps/subjects/named-subject.ts';
+import { whyEnglish } from '../../../src/shell/why/words/words-en.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import { originsIn, SLOW, told } from './told.ts';
 

@@ -1,11 +1,11 @@
 /** The causes of failed requests in DNS, policies and routes. It asks only the rules, because experiments take long. */
 import { beforeAll, expect, test } from 'vitest';
 import { enter } from '../../../src/lessons/start/prepare.ts';
-import type { Finding } from '../../../src/shell/why/finding.ts';
-import { investigationOf } from '../../../src/shell/why/investigation.ts';
-import { whyObject } from '../../../src/shell/why/objects.ts';
+import type { Finding } from '../../../src/shell/why/core/finding.ts';
+import { investigationOf } from '../../../src/shell/why/inquiry/investigation.ts';
+import { whyObject } from '../../../src/shell/why/inquiry/objects.ts';
 import { sentenceOf } from '../../../src/shell/why/print/sentence.ts';
-import { lastFailedRequest } from '../../../src/shell/why/requests/requests.ts';
+import { lastFailedRequest } from '../../../src/shell/why/rules/requests/requests.ts';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../src/sim/cluster/world.ts';
 import { create } from './shop.ts';
 import { SLOW } from './told.ts';

@@ -1,10 +1,10 @@
 /** What the tools of a pod and `why` say about the way between pods. The values of ping and conntrack are those of Linux 6.18 in network namespaces. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { enter } from '../../../src/lessons/start/prepare.ts';
-import { investigationOf } from '../../../src/shell/why/investigation.ts';
-import { whyObject } from '../../../src/shell/why/objects.ts';
+import { investigationOf } from '../../../src/shell/why/inquiry/investigation.ts';
+import { whyObject } from '../../../src/shell/why/inquiry/objects.ts';
 import { sentenceOf } from '../../../src/shell/why/print/sentence.ts';
-import { lastFailedRequest } from '../../../src/shell/why/requests/requests.ts';
+import { lastFailedRequest } from '../../../src/shell/why/rules/requests/requests.ts';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../src/sim/cluster/world.ts';
 import { SLOW } from './told.ts';
 

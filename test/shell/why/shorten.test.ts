@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { shorten } from '../../../src/shell/why/print/shorten.ts';
+import { shorten } from '../../../src/shell/why/words/shorten.ts';
 
 test.each([
   [

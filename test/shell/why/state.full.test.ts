@@ -1,9 +1,9 @@
 /** `why` judges by the present state, not by words in a log. */
 import { describe, expect, test } from 'vitest';
 import { enter } from '../../../src/lessons/start/prepare.ts';
-import { investigationOf } from '../../../src/shell/why/investigation.ts';
-import { whyObject } from '../../../src/shell/why/objects.ts';
-import { lastChangeToObject } from '../../../src/shell/why/past-inputs.ts';
+import { lastChangeToObject } from '../../../src/shell/why/changes/past-inputs.ts';
+import { investigationOf } from '../../../src/shell/why/inquiry/investigation.ts';
+import { whyObject } from '../../../src/shell/why/inquiry/objects.ts';
 import { sentenceOf } from '../../../src/shell/why/print/sentence.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import { originsIn, SLOW, told } from './told.ts';

@@ -2,8 +2,8 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import { enter } from '../../../src/lessons/start/prepare.ts';
-import { whyEnglish } from '../../../src/shell/why/print/words-en.ts';
-import { allLines, firstTroubled, why, whyAnything } from '../../../src/shell/why/why.ts';
+import { allLines, firstTroubled, why, whyAnything } from '../../../src/shell/why/answer/why.ts';
+import { whyEnglish } from '../../../src/shell/why/words/words-en.ts';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../src/sim/cluster/world.ts';
 import { VARIATION } from '../../support/sweep.ts';
 import { SLOW } from './told.ts';

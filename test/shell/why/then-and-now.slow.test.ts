@@ -1,6 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { whyEnglish } from '../../../src/shell/why/print/words-en.ts';
-import { whySpanish } from '../../../src/shell/why/print/words-es.ts';
 import { type ProgramName, RETIRED_FLAGS } from '../../../src/shell/why/retired/flags.ts';
 import type { Fate } from '../../../src/shell/why/retired/row.ts';
 import {
@@ -9,7 +7,9 @@ import {
   retiredCalled,
   retiredFlags,
   retiredIn,
-} from '../../../src/shell/why/then-and-now.ts';
+} from '../../../src/shell/why/retired/then-and-now.ts';
+import { whyEnglish } from '../../../src/shell/why/words/words-en.ts';
+import { whySpanish } from '../../../src/shell/why/words/words-es.ts';
 import { flagTable } from '../../../src/sim/k8s/apiserver/start/flag-table.ts';
 import { controllerManagerFlags } from '../../../src/sim/k8s/controllers/manager/flags.ts';
 import { parseEtcdFlags } from '../../../src/sim/k8s/etcd/start/flags.ts';

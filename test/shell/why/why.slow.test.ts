@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { enter } from '../../../src/lessons/start/prepare.ts';
-import { whyEnglish } from '../../../src/shell/why/print/words-en.ts';
-import { whySpanish } from '../../../src/shell/why/print/words-es.ts';
+import { whyEnglish } from '../../../src/shell/why/words/words-en.ts';
+import { whySpanish } from '../../../src/shell/why/words/words-es.ts';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../src/sim/cluster/world.ts';
 import { oneIn, sweep, VARIATION } from '../../support/sweep.ts';
 import { why, whyAll } from './answers.ts';

@@ -10,7 +10,7 @@ import {
 } from '../../../shell/laptop/home/real-files.ts';
 import { isOnMachine, type ShellPlace } from '../../../shell/laptop/terminals/place.ts';
 import { quote } from '../../../shell/laptop/text/bash-text.ts';
-import { apiRequestOf } from '../../../shell/why/origins/changes.ts';
+import { apiRequestOf } from '../../../shell/why/changes/changes.ts';
 import type { LoggedInput, World } from '../../../sim/cluster/world.ts';
 import { isUndoable } from '../../run/rewinds.ts';
 import type { Entry, TypedLine } from './typed-lines.ts';

@@ -2,7 +2,7 @@
 
 import type { Files } from '../../../platform/files.ts';
 import { runInTurns } from '../../../platform/next-turn.ts';
-import { obstaclesIn, sentenceOf } from '../../../shell/why/why.lazy.ts';
+import { obstaclesIn, sentenceOf } from '../../../shell/why/answer/why.lazy.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { hasChangedSince } from '../../goals/last-change.ts';
 import { code, literal } from '../../texts/inline-markdown.ts';

@@ -3,7 +3,7 @@
 import type { Files } from '../../../platform/files.ts';
 import { InputError } from '../../../platform/input-error.ts';
 import { runInTurns } from '../../../platform/next-turn.ts';
-import { deepestReason, sentenceOf } from '../../../shell/why/why.lazy.ts';
+import { deepestReason, sentenceOf } from '../../../shell/why/answer/why.lazy.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { isLike } from '../../goals/object-pattern.ts';

@@ -1,5 +1,5 @@
 /** Describes what a command has asked of the cluster, in texts that are equal for all its spellings. */
-import { type ApiRequest, apiRequestOf } from '../../../shell/why/origins/changes.ts';
+import { type ApiRequest, apiRequestOf } from '../../../shell/why/changes/changes.ts';
 import { fileOn } from '../../../sim/cluster/observe/machines.ts';
 import { objectSince } from '../../../sim/cluster/observe/objects.ts';
 import { type Input, isCacheWrite, isChange, type KernelState, type LoggedInput } from '../../../sim/cluster/world.ts';

@@ -6,7 +6,7 @@
  */
 
 import { haveCommonCall, splitLine } from '../../../shell/laptop/prompt/shell.lazy.ts';
-import { isTooLargeToFork } from '../../../shell/why/finding.ts';
+import { isTooLargeToFork } from '../../../shell/why/core/finding.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import type { Lesson } from '../../format/lesson/lesson.ts';

@@ -1,5 +1,5 @@
 /** Finds what a request to the API server has done to its object. */
-import type { ApiRequest } from '../../../shell/why/origins/changes.ts';
+import type { ApiRequest } from '../../../shell/why/changes/changes.ts';
 import { objectSince } from '../../../sim/cluster/observe/objects.ts';
 import type { KernelState } from '../../../sim/cluster/world.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';

@@ -1,5 +1,5 @@
 /** Finds what a command has changed. Its inputs say where to look, so that the work of controllers and programs is left out. */
-import { apiRequestOf } from '../../../shell/why/origins/changes.ts';
+import { apiRequestOf } from '../../../shell/why/changes/changes.ts';
 import { revisionOf } from '../../../sim/cluster/observe/etcd.ts';
 import { fileOn } from '../../../sim/cluster/observe/machines.ts';
 import { describeFault, type Host, isChange, type KernelState, type LoggedInput } from '../../../sim/cluster/world.ts';

@@ -1,5 +1,5 @@
 /** Tries whether a repair holds: restarts the workloads of the task's goals in a copy of the cluster, and waits for their new pods. */
-import { isTooLargeToFork } from '../../../shell/why/finding.ts';
+import { isTooLargeToFork } from '../../../shell/why/core/finding.ts';
 import { isTrue } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { summarizePod } from '../../../sim/k8s/api/pods/pod-row.ts';

@@ -1,5 +1,5 @@
 /** Varies a solution: each object that it sends is written another way with the same meaning, as another learner might. `respell-lines.ts` varies its commands. */
-import { apiRequestOf } from '../../../shell/why/origins/changes.ts';
+import { apiRequestOf } from '../../../shell/why/changes/changes.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import type { Input, World } from '../../../sim/cluster/world.ts';
 import { list } from '../../../sim/lib/fields.ts';

@@ -1,5 +1,5 @@
 /** The changes that a solution has made in its cluster. The general wrong fixes are derived from them. */
-import { apiRequestOf } from '../../../shell/why/origins/changes.ts';
+import { apiRequestOf } from '../../../shell/why/changes/changes.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import { type Input, isChange, type KernelState, type World } from '../../../sim/cluster/world.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';

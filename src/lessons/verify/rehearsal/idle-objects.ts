@@ -1,7 +1,7 @@
 /** Finds out from a cluster's state whether anything acts on an object, and what would. The API server stores such an object without a complaint. */
 
-import { POD_NETWORKS, ROUTE_CONTROLLERS } from '../../../shell/why/addon-rules.ts';
-import type { Investigation } from '../../../shell/why/finding.ts';
+import { POD_NETWORKS, ROUTE_CONTROLLERS } from '../../../shell/why/core/addon-rules.ts';
+import type { Investigation } from '../../../shell/why/core/finding.ts';
 import { definitionCalled, isTrue, objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import { processesRunning } from '../../../sim/cluster/observe/processes.ts';
 import type { ClusterSpec } from '../../../sim/cluster/spec/spec.ts';

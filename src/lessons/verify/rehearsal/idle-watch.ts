@@ -1,6 +1,6 @@
 /** Follows the objects that need a controller through a rehearsal, and names those on which nothing has ever acted. */
 
-import { investigationOf } from '../../../shell/why/investigation.ts';
+import { investigationOf } from '../../../shell/why/inquiry/investigation.ts';
 import { limitsIn, placeOfLimit } from '../../../sim/cluster/observe/limits/met-limits.ts';
 import { customObjects, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';

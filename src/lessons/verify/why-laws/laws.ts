@@ -1,10 +1,10 @@
 /** The laws Y1 to Y3 of docs/INVARIANTS.md, for `verify` and the fuzzer. They change only copies of the worlds that they get. */
 
-import { causesOf, type Finding } from '../../../shell/why/finding.ts';
-import { objectsLike } from '../../../shell/why/object-refs.ts';
-import { topicOf } from '../../../shell/why/origins/topics.ts';
+import { verdictOn } from '../../../shell/why/answer/verdicts.ts';
+import { causesOf, type Finding } from '../../../shell/why/core/finding.ts';
+import { objectsLike } from '../../../shell/why/core/object-refs.ts';
+import { topicOf } from '../../../shell/why/core/topics.ts';
 import { sentenceOf } from '../../../shell/why/print/sentence.ts';
-import { verdictOn } from '../../../shell/why/verdicts.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { hashText } from '../../../sim/kernel/hash.ts';
 import type { WrittenLesson } from '../../format/lesson/lesson.ts';

@@ -1,10 +1,10 @@
 /** The law Y4 of docs/INVARIANTS.md: two cases get the same whole answer with plain names and with awkward ones. */
 
-import { objectsLike } from '../../../shell/why/object-refs.ts';
-import { groupOf } from '../../../shell/why/origins/topics.ts';
+import { allLines, why, whyAnything } from '../../../shell/why/answer/why.ts';
+import { objectsLike } from '../../../shell/why/core/object-refs.ts';
+import { groupOf } from '../../../shell/why/core/topics.ts';
 import type { WhyLine } from '../../../shell/why/print/lines.ts';
-import { whyEnglish } from '../../../shell/why/print/words-en.ts';
-import { allLines, why, whyAnything } from '../../../shell/why/why.ts';
+import { whyEnglish } from '../../../shell/why/words/words-en.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { letPass } from '../../start/unseen.ts';
 import { AWKWARD_NAMES, CASES, type Case, FAULTY_CASES, type Names, type Naming, PLAIN_NAMES } from './cases.ts';

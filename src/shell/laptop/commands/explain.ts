@@ -6,8 +6,14 @@
 import type { DecisionRecord } from '../../../sim/cluster/observe/scheduler.ts';
 import { allKinds, findKind } from '../../../sim/k8s/api/kinds.ts';
 import { editDistance } from '../../../sim/lib/edit-distance.ts';
-import { whyWords } from '../../why/print/words.ts';
-import { allRetired, describeRetired, type Retired, retiredByTopic, retiredCalled } from '../../why/then-and-now.ts';
+import {
+  allRetired,
+  describeRetired,
+  type Retired,
+  retiredByTopic,
+  retiredCalled,
+} from '../../why/retired/then-and-now.ts';
+import { whyWords } from '../../why/words/words.ts';
 import { type CommandIo, fail, type ShellCommand } from '../context/command.ts';
 import { stateOf } from '../context/machine-state.ts';
 import { COMPONENTS, componentCalled } from '../text/accounts/accounts.ts';

@@ -2,13 +2,13 @@
 
 import { objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';
-import { finding } from '../../why/finding.ts';
+import { type Answer, why, whyAnything, whyRequest } from '../../why/answer/why.ts';
+import { finding } from '../../why/core/finding.ts';
 import { asData } from '../../why/print/json.ts';
 import { linesOf, type WhyLine } from '../../why/print/lines.ts';
-import { whyWords } from '../../why/print/words.ts';
-import type { WhyWords } from '../../why/print/words-en.ts';
-import { looksLikeUrl, requestOfUrl } from '../../why/requests/url.ts';
-import { type Answer, why, whyAnything, whyRequest } from '../../why/why.ts';
+import { looksLikeUrl, requestOfUrl } from '../../why/rules/requests/url.ts';
+import { whyWords } from '../../why/words/words.ts';
+import type { WhyWords } from '../../why/words/words-en.ts';
 import type { CommandIo } from '../context/command.ts';
 import { INTERRUPTED } from '../terminals/ctrl-c.ts';
 import { splitNamespace } from './shared/namespace-flag.ts';

@@ -7,8 +7,8 @@ import {
   textOfLimit,
 } from '../../../sim/cluster/observe/limits/met-limits.ts';
 import { limitIn, NOT_SIMULATED_PREFIX } from '../../../sim/lib/limit.ts';
-import { limitsEnglish } from '../../why/limits/words-en.ts';
-import { limitsSpanish } from '../../why/limits/words-es.ts';
+import { limitsEnglish } from '../../why/steps/limits/words-en.ts';
+import { limitsSpanish } from '../../why/steps/limits/words-es.ts';
 import type { SessionMemory } from '../context/session-memory.ts';
 import type { Gateway } from '../gateway/gateway.ts';
 import { cleanText } from '../text/clean-text.ts';

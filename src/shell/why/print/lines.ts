@@ -1,11 +1,11 @@
 /** Flattens findings into the lines that the shell, the tutor and `why --json` show. */
 
 import type { Ref } from '../../../sim/diagnosis/refs.ts';
-import type { Finding, Investigation, Kind } from '../finding.ts';
-import { objectOf } from '../object-refs.ts';
-import { kubectl } from '../requests/places.ts';
+import type { Finding, Investigation, Kind } from '../core/finding.ts';
+import { objectOf } from '../core/object-refs.ts';
+import { kubectl } from '../readers/places.ts';
+import type { WhyWords } from '../words/words-en.ts';
 import { sentenceOf } from './sentence.ts';
-import type { WhyWords } from './words-en.ts';
 
 export interface WhyLine {
   /** 0 = the symptom. */

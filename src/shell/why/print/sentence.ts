@@ -2,8 +2,8 @@
 
 import type { Ref } from '../../../sim/diagnosis/refs.ts';
 import type { Language } from '../../../sim/lib/language.ts';
-import { type Finding, isRef, isStatement, type Stated, type Statement } from '../finding.ts';
-import { shorten } from './shorten.ts';
+import { type Finding, isRef, isStatement, type Stated, type Statement } from '../core/finding.ts';
+import { shorten } from '../words/shorten.ts';
 import { DICTIONARIES } from './statement-words.ts';
 
 export function sentenceOf(found: Stated & Partial<Finding>, language: Language): string {

@@ -2,35 +2,39 @@
 
 import type { Kinds, Sentences } from '../../../sim/diagnosis/finding.ts';
 import type { Bilingual } from '../../../sim/lib/language.ts';
-import { DIAGNOSES } from '../addon-rules.ts';
-import { aheadEnglish } from '../ahead/words-en.ts';
-import { aheadSpanish } from '../ahead/words-es.ts';
-import { beliefsEnglish } from '../beliefs/words-en.ts';
-import { beliefsSpanish } from '../beliefs/words-es.ts';
-import { controlPlaneEnglish } from '../control-plane/words-en.ts';
-import { controlPlaneSpanish } from '../control-plane/words-es.ts';
-import { evidenceEnglish } from '../evidence/words-en.ts';
-import { evidenceSpanish } from '../evidence/words-es.ts';
-import { goneEnglish } from '../gone/words-en.ts';
-import { goneSpanish } from '../gone/words-es.ts';
-import { limitsEnglish } from '../limits/words-en.ts';
-import { limitsSpanish } from '../limits/words-es.ts';
-import { memoryEnglish } from '../memory/words-en.ts';
-import { memorySpanish } from '../memory/words-es.ts';
-import { networkEnglish } from '../network/words-en.ts';
-import { networkSpanish } from '../network/words-es.ts';
-import { originsEnglish } from '../origins/words-en.ts';
-import { originsSpanish } from '../origins/words-es.ts';
-import { overloadEnglish } from '../overload/words-en.ts';
-import { overloadSpanish } from '../overload/words-es.ts';
-import { requestsEnglish } from '../requests/words-en.ts';
-import { requestsSpanish } from '../requests/words-es.ts';
-import { trialsEnglish } from '../trials/words-en.ts';
-import { trialsSpanish } from '../trials/words-es.ts';
-import { generalEnglish } from '../words-en.ts';
-import { generalSpanish } from '../words-es.ts';
-import { workloadsEnglish } from '../workloads/words-en.ts';
-import { workloadsSpanish } from '../workloads/words-es.ts';
+import { changesEnglish } from '../changes/words-en.ts';
+import { changesSpanish } from '../changes/words-es.ts';
+import { DIAGNOSES } from '../core/addon-rules.ts';
+import { generalEnglish } from '../core/words-en.ts';
+import { generalSpanish } from '../core/words-es.ts';
+import { beliefsEnglish } from '../rules/beliefs/words-en.ts';
+import { beliefsSpanish } from '../rules/beliefs/words-es.ts';
+import { controlPlaneEnglish } from '../rules/control-plane/words-en.ts';
+import { controlPlaneSpanish } from '../rules/control-plane/words-es.ts';
+import { memoryEnglish } from '../rules/memory/words-en.ts';
+import { memorySpanish } from '../rules/memory/words-es.ts';
+import { networkEnglish } from '../rules/network/words-en.ts';
+import { networkSpanish } from '../rules/network/words-es.ts';
+import { overloadEnglish } from '../rules/overload/words-en.ts';
+import { overloadSpanish } from '../rules/overload/words-es.ts';
+import { requestsEnglish } from '../rules/requests/words-en.ts';
+import { requestsSpanish } from '../rules/requests/words-es.ts';
+import { routesEnglish } from '../rules/routes/words-en.ts';
+import { routesSpanish } from '../rules/routes/words-es.ts';
+import { storageEnglish } from '../rules/storage/words-en.ts';
+import { storageSpanish } from '../rules/storage/words-es.ts';
+import { workloadsEnglish } from '../rules/workloads/words-en.ts';
+import { workloadsSpanish } from '../rules/workloads/words-es.ts';
+import { aheadEnglish } from '../steps/ahead/words-en.ts';
+import { aheadSpanish } from '../steps/ahead/words-es.ts';
+import { evidenceEnglish } from '../steps/evidence/words-en.ts';
+import { evidenceSpanish } from '../steps/evidence/words-es.ts';
+import { goneEnglish } from '../steps/gone/words-en.ts';
+import { goneSpanish } from '../steps/gone/words-es.ts';
+import { limitsEnglish } from '../steps/limits/words-en.ts';
+import { limitsSpanish } from '../steps/limits/words-es.ts';
+import { trialsEnglish } from '../steps/trials/words-en.ts';
+import { trialsSpanish } from '../steps/trials/words-es.ts';
 
 export const DICTIONARIES: Bilingual<readonly Partial<Sentences<Kinds>>[]> = {
   en: [
@@ -42,10 +46,12 @@ export const DICTIONARIES: Bilingual<readonly Partial<Sentences<Kinds>>[]> = {
     goneEnglish,
     limitsEnglish,
     networkEnglish,
-    originsEnglish,
+    changesEnglish,
     overloadEnglish,
     memoryEnglish,
     requestsEnglish,
+    routesEnglish,
+    storageEnglish,
     trialsEnglish,
     workloadsEnglish,
     ...DIAGNOSES.flatMap(({ words }) => words?.en ?? []),
@@ -59,10 +65,12 @@ export const DICTIONARIES: Bilingual<readonly Partial<Sentences<Kinds>>[]> = {
     goneSpanish,
     limitsSpanish,
     networkSpanish,
-    originsSpanish,
+    changesSpanish,
     overloadSpanish,
     memorySpanish,
     requestsSpanish,
+    routesSpanish,
+    storageSpanish,
     trialsSpanish,
     workloadsSpanish,
     ...DIAGNOSES.flatMap(({ words }) => words?.es ?? []),

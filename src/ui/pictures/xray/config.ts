@@ -1,6 +1,6 @@
 /** Reads a component's configuration: the flags it runs with, differing flags in its manifest, and the files it uses. */
 
-import { type Retired, retiredFlags } from '../../../shell/why/then-and-now.ts';
+import { type Retired, retiredFlags } from '../../../shell/why/retired/then-and-now.ts';
 import { parseKubeconfig } from '../../../sim/cluster/observe/machines.ts';
 import { type Host, type Kernel, type Process, wallMs } from '../../../sim/cluster/world.ts';
 import { type Certificate, parseCertificates, privateKeyIdOf } from '../../../sim/lib/certificates/certificate.ts';

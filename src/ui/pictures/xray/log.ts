@@ -1,7 +1,7 @@
 /** Reads the log of a component or pod, as shown by `journalctl -u` or `crictl logs`. */
 
 import { syslogTime } from '../../../shell/laptop/text/syslog.ts';
-import { type Retired, retiredFlags } from '../../../shell/why/then-and-now.ts';
+import { type Retired, retiredFlags } from '../../../shell/why/retired/then-and-now.ts';
 import { containerLog, podLogs, unitLog } from '../../../sim/cluster/observe/logs.ts';
 import type { Host, Kernel } from '../../../sim/cluster/world.ts';
 

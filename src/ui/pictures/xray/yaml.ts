@@ -1,5 +1,5 @@
 /** Prints an object as kubectl does. */
-import { type Retired, retiredIn } from '../../../shell/why/then-and-now.ts';
+import { type Retired, retiredIn } from '../../../shell/why/retired/then-and-now.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';
 import { toYaml } from '../../../sim/k8s/kubectl/output/yaml.ts';
 

@@ -3,7 +3,7 @@
 import type { Recording } from '../../../lessons/demo/record/commands.ts';
 import type { KeyFolder } from '../../../shell/laptop/sessions/exact-state.ts';
 import type { Revealed, SharedSession } from '../../../shell/laptop/sessions/shared-session.ts';
-import type { WhyWords } from '../../../shell/why/print/words-en.ts';
+import type { WhyWords } from '../../../shell/why/words/words-en.ts';
 import type { TraceRow } from '../../../sim/cluster/observe/trace.ts';
 import type { Crash } from '../../../sim/cluster/world.ts';
 import type { Language } from '../../../sim/lib/language.ts';

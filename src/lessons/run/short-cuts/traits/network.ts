@@ -1,5 +1,5 @@
 /** The traits of the network: which connections the policies refuse, and which workloads can be reached from outside. */
-import { compare } from '../../../../shell/why/network/nearest-rule.ts';
+import { compare } from '../../../../shell/why/rules/network/nearest-rule.ts';
 import { customObjects, objectsOf } from '../../../../sim/cluster/observe/objects.ts';
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import { type Direction, directionsOf } from '../../../../sim/k8s/api/kinds/network/networkpolicies.ts';

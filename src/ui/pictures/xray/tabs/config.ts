@@ -1,7 +1,7 @@
 /** The tab of a component's configuration: its flags, the files that they name, and when each certificate expires. */
 
-import { whyWords } from '../../../../shell/why/print/words.ts';
-import { describeRetired } from '../../../../shell/why/then-and-now.ts';
+import { describeRetired } from '../../../../shell/why/retired/then-and-now.ts';
+import { whyWords } from '../../../../shell/why/words/words.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import {
   type Blocks,

@@ -1,7 +1,7 @@
 /** The tabs of an object: its YAML, the tree of its owners, and its Events. */
 
-import { whyWords } from '../../../../shell/why/print/words.ts';
-import { describeRetired } from '../../../../shell/why/then-and-now.ts';
+import { describeRetired } from '../../../../shell/why/retired/then-and-now.ts';
+import { whyWords } from '../../../../shell/why/words/words.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { stateWords } from '../../../cluster/describe/state-words.ts';
 import { type Blocks, line, row, type TreeRow, table, tree, yaml } from '../../../words/data-blocks.ts';

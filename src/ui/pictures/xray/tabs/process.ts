@@ -1,7 +1,7 @@
 /** The tabs of a running program: its transitions and memory, log, caches, work queues, and the clients that watch it. */
 
-import { whyWords } from '../../../../shell/why/print/words.ts';
-import { describeRetired } from '../../../../shell/why/then-and-now.ts';
+import { describeRetired } from '../../../../shell/why/retired/then-and-now.ts';
+import { whyWords } from '../../../../shell/why/words/words.ts';
 import type { CachesView, CacheView } from '../../../../sim/cluster/observe/caches.ts';
 import type { QueueItem, QueuesView } from '../../../../sim/cluster/observe/queues.ts';
 import type { TraceRow } from '../../../../sim/cluster/observe/trace.ts';

@@ -1,6 +1,6 @@
 /** The words of all features in one language, for the views that put features together and for the media. A feature reads its own words instead. */
 
-import { whyWords } from '../../../../shell/why/print/words.ts';
+import { whyWords } from '../../../../shell/why/words/words.ts';
 import type { Bilingual, Language } from '../../../../sim/lib/language.ts';
 import { spokenWords } from '../../../cluster/describe/spoken-words.ts';
 import { stateWords } from '../../../cluster/describe/state-words.ts';

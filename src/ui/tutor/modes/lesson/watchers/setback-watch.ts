@@ -14,7 +14,7 @@ import {
 } from '../../../../../lessons/run/setbacks/setbacks.ts';
 import type { StepRemark } from '../../../../../lessons/run/step-remarks.ts';
 import type { Watcher } from '../../../../../lessons/run/watchers.ts';
-import { isTooLargeToFork } from '../../../../../shell/why/finding.ts';
+import { isTooLargeToFork } from '../../../../../shell/why/core/finding.ts';
 import { isChange, type World } from '../../../../../sim/cluster/world.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
 import { clip } from '../../../../words/line.ts';
