@@ -1,5 +1,7 @@
 /** UTF-8 and UTF-16 by the engine's own codecs, which give the same results everywhere. `bytes.ts` also keeps the bytes that are no text. */
 
+import { isRecord } from './is-record.ts';
+
 // Node and browsers have both classes, but the simulation compiles without the types of either.
 declare const TextEncoder: new () => { encode(text: string): Uint8Array };
 declare const TextDecoder: new (
@@ -19,8 +21,10 @@ export function utf8Bytes(text: string): Uint8Array {
 export function textOfUtf8(bytes: Uint8Array): string | undefined {
   try {
     return decoder.decode(bytes);
-  } catch {
-    return undefined;
+  } catch (error) {
+    // The name also fits in a test's own realm, where the engine's `TypeError` is another class.
+    if (isRecord(error) && error['name'] === 'TypeError') return undefined;
+    throw error;
   }
 }
 
