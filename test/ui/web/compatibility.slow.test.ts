@@ -64,6 +64,7 @@ test('the scripts use newer features only where they have checked for them', () 
     'javascript.builtins.Error.captureStackTrace',
     'javascript.builtins.Intl.Segmenter',
     'javascript.builtins.JSON.isRawJSON',
+    'javascript.builtins.Uint8Array.fromBase64',
     'javascript.builtins.Uint8Array.fromHex',
   ]);
 });
