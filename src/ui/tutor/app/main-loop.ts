@@ -16,7 +16,7 @@ interface LoopParts {
   readonly exam: OpenExam;
   readonly workspaces: Workspaces;
   readonly lessons: () => LessonProvider;
-  readonly sandbox: Pick<Sandbox, 'saveIfDue'>;
+  readonly sandbox: Pick<Sandbox, 'place' | 'saveIfDue'>;
   /** @returns a sentence for each cluster that was not saved as usual since the last call */
   readonly takeSavingNews: () => readonly string[];
   readonly hidesCluster: () => boolean;
@@ -33,7 +33,7 @@ export function startMainLoop(
   };
   let passedAt = performance.now();
   let savedAt = passedAt;
-  let seen = -1;
+  let seen = '';
   const clock = setInterval(() => {
     const now = performance.now();
     const { isLoading, policy } = tutor.model();
@@ -53,7 +53,8 @@ export function startMainLoop(
     const { run } = workspaces.open ?? {};
     run?.tick(tutor.onChange).catch(tutor.onBug);
     // Shell commands can also change the cluster between two ticks, and a real program has news while the cluster is paused.
-    const revision = tutor.cluster.revision + (run?.extension?.revision ?? 0);
+    // The page's address names the sandbox's file, which a paused cluster gets without any other change.
+    const revision = [tutor.cluster.revision, run?.extension?.revision, sandbox.place.path].join();
     if (revision !== seen) tutor.onChange();
     seen = revision;
   }, passEveryMs);
