@@ -100,7 +100,8 @@ test('of a folder, only the files that commands have read leave, also after the 
   expect(await shell('--state', first.stdout, '-c', 'ls -1; cat replaced.txt; kubectl get cm app -o name')).toEqual({
     status: 0,
     stdout: 'app.yaml\nmade.txt\nreplaced.txt\nmine\nconfigmap/app\n',
-    stderr: '',
+    // A busy machine reports the progress of the replay.
+    stderr: expect.stringMatching(/^(Replaying a long session.*\n)*$/),
   });
   expect(statSync(state).mode & 0o777).toBe(0o600);
   expect(dummiesIn(readFileSync(state, 'utf8')).join()).not.toMatch(/owner|dot|ignored/);
