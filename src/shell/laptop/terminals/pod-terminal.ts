@@ -1,6 +1,7 @@
 /** Line-based terminal in a pod, for the simulated laptop: `kubectl exec -it POD -- sh`, `kubectl run -it`. */
 
 import { inputReaderOf, outlookOfCall } from '../../../sim/cluster/observe/streams.ts';
+import type { AnswerEvent } from '../../../sim/cluster/world.ts';
 import type { ExecOutput, StreamInput } from '../../../sim/k8s/api/protocols/cri.ts';
 import type { CallResult } from '../../../sim/k8s/kubectl/connection.ts';
 import type { CallId } from '../../../sim/kernel/io.ts';
@@ -44,13 +45,22 @@ export async function openPodTerminal(
   let received = '';
   let reader: ReturnType<typeof inputReaderOf>;
   let end: CallResult | undefined;
-  world.onAnswer<unknown, ExecOutput | string>(call, (event) => {
+  const hear = (event: AnswerEvent<unknown, ExecOutput | string>) => {
     if (event.type !== 'STREAM') end = resultOf(event);
     else {
       const { item } = event;
       received += typeof item === 'string' ? item : 'stdout' in item ? item.stdout : item.stderr;
     }
-  });
+  };
+  world.onAnswer(call, hear);
+  const [inputs, opening] = [world.inputCount, world.inputs.at(-1)];
+  /** A rewind drops the listener. If it has gone back to before the call, another call may have its id. @returns false in that case */
+  const listenAgain = () => {
+    const [logged] = inputs > (world.forgotten?.count ?? 0) ? world.inputsSince(inputs - 1, inputs) : [opening];
+    const isOpen = logged?.at === opening?.at && logged?.step === opening?.step;
+    if (isOpen) world.onAnswer(call, hear);
+    return isOpen;
+  };
   const feed = (input: StreamInput) => gateway.inject({ type: 'feed', call, item: input });
 
   /** Prints complete lines as they arrive; the rest after the last newline is the prompt. */
@@ -102,10 +112,12 @@ export async function openPodTerminal(
     },
     outlook: () => outlookOfCall(world.kernel.state, call, world.now),
     async interrupt() {
+      if (!listenAgain()) return;
       feed({ stdin: '\x03' });
       await follow('^C\n', () => undefined, new AbortController().signal);
     },
     async run(line, show, given) {
+      if (!listenAgain()) return GONE;
       const typed = line.replace(/[\x00-\x1f]/g, ' ');
       received = '';
       // The tutor sends `exit` for Ctrl-D, but only shells understand it; other programs get the end of input.
