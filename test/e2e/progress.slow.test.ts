@@ -80,19 +80,13 @@ test('the cluster is restored after quitting and after the program was killed', 
   await again.sees(/mine +Active[\s\S]*yours +Active/, timeoutMs);
 }, 240_000);
 
-test('a step that needs a skipped command names it', VARIATION, async () => {
+test('the lesson runs a skipped command that later steps need', VARIATION, async () => {
   const app = open('learn', 'press-enter');
   await app.sees('1/6 · ', timeoutMs);
   app.press('f6');
-  await app.sees('Later pages need deployment/web');
-  app.press('f6');
-  await app.sees('2/6 · ');
-  await app.sees('This page needs deployment/web');
-  app.press('f7');
-  await app.sees('laptop:~$ kubectl apply -f web.yaml');
-  app.press('enter');
-  await app.sees('deployment.apps/web created', timeoutMs);
-  expect(app.screen()).not.toContain('This page needs');
+  await app.sees(/2\/6 · .*the part that you skipped/s, timeoutMs);
+  app.enters('kubectl get deployments -o name');
+  await app.sees('deployment.apps/web', timeoutMs);
 });
 
 test('a single wrong word or key neither restarts the lesson, reveals the answer nor quits', VARIATION, async () => {

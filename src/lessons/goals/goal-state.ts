@@ -29,6 +29,9 @@ export const unseen: GoalState = {
   wasOpen: false,
 };
 
+/** A goal that the lesson's script has met. */
+export const MET_GOAL: GoalState = { ...unseen, since: 0, met: true, wasOpen: true };
+
 /** @returns `before` itself if nothing has changed */
 export function updatedGoal(before: GoalState, result: GoalResult, now: number, stableForSeconds: number): GoalState {
   const { detail, found, compared, explained, outcome, repair, passed, reason } = result;

@@ -143,6 +143,11 @@ export class Activity {
     };
   }
 
+  /** The commands after this many inputs outlast a return to there, because the conditions of hints and bets ask what the learner has typed. */
+  keepThrough(inputs: number): void {
+    this.#commands = this.#commands.map((each) => ({ ...each, inputs: Math.min(each.inputs, inputs - 1) }));
+  }
+
   forget({ inputs }: Rewind): void {
     this.#commands = this.#commands.filter((command) => command.inputs < inputs);
     if (this.#ownChange !== undefined && this.#ownChange >= inputs) this.#ownChange = undefined;

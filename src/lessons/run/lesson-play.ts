@@ -7,16 +7,26 @@ import type { Assignment } from '../format/lesson/tasks.ts';
 import type { HintCondition } from '../format/task/goal.ts';
 import type { Prepared } from '../start/prepare.ts';
 import type { AdviceKind } from './advice-keys.ts';
-import type { CommandProgress, LineWork } from './line-work.ts';
+import type { CommandProgress } from './line-work.ts';
 import type { Moment } from './moments/moment.ts';
 import type { OwnCause } from './own-cause.ts';
 import type { RunState, SavedRun } from './run-state.ts';
-import type { Standing } from './standing.ts';
+import type { Timeline } from './timeline/timeline.ts';
 import type { Watchers } from './watchers.ts';
+
+/** The lesson goes on in a cluster that its script has made. */
+export interface Continuation {
+  /** The script has done the work that the learner skipped, or has replaced their work on a task. */
+  readonly after: 'skipping' | 'solution';
+  /** The paths of the copies that keep the learner's texts. */
+  readonly copies: readonly string[];
+}
 
 export interface LessonPlay {
   readonly lesson: Lesson;
+  /** Its world is the lesson's own cluster. Its shell and its gateway work on the cluster that is shown. */
   readonly prepared: Prepared;
+  readonly timeline: Timeline;
   readonly state: RunState;
   /** The run tells them of steps and rewinds. Whoever shows it adds the commands, the ticks and further watchers. */
   readonly watchers: Watchers;
@@ -26,9 +36,13 @@ export interface LessonPlay {
   focus(): Assignment;
   /** True if the solution of the task in focus has been shown. */
   isSolutionShown(): boolean;
+  /** Ends an experiment, and makes the cluster that the next step speaks of, so call it before `next`. @returns undefined if the present one is that cluster */
+  prepareNext(): Promise<Continuation | undefined> | undefined;
   /** Goes to the next step, which is always allowed. */
   next(): void;
   back(): void;
+  /** Goes to the last page with an experiment that meets the lesson's goals. */
+  keepRepair(): void;
   answer(option: string): void;
   /** Shows the next hint for the current situation; false if it is too early or none is left. */
   hint(): boolean;
@@ -52,8 +66,8 @@ export interface LessonPlay {
   shown(question: Question): string | undefined;
   /** True if the learner has done this command, in whatever way, and it has finished. */
   hasRun(line: string): boolean;
-  /** What the last line has done of its step's commands; undefined if nothing. */
-  lastWork(): LineWork | undefined;
+  /** True if the learner has done a part of the open step's commands. */
+  hasBegunStep(): boolean;
   /** @param index  of a command in the open step's text, or in its solution once that is shown. @returns undefined if it has not run, or has run as it is written */
   progressOf(index: number): CommandProgress | undefined;
   /** True if all these conditions hold now. The commands of all tasks count. */
@@ -66,8 +80,6 @@ export interface LessonPlay {
   noteAdvice(kind: AdviceKind): void;
   /** Call before the shell runs a line that the tutor has written for the learner, which then proves no skill. */
   noteOffer(line: string): void;
-  /** Records whether this step has found the cluster that it expects. */
-  noteStanding(stepId: string, standing: Standing): void;
   /** Records that `why` named this cause, which counts as help. */
   nameCause(cause: string): void;
   /** Replaces the lesson after the author changed it, keeping step and cluster. */

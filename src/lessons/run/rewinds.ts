@@ -2,6 +2,13 @@
 import { isGivenFile } from '../../shell/laptop/home/real-files.ts';
 import { inputsBetween, isCacheWrite, isChange, type LoggedInput, type World } from '../../sim/cluster/world.ts';
 
+/** A moment in the history of a cluster. */
+export interface ClusterMoment {
+  readonly atUs: number;
+  /** The number of the world's inputs before it, because several may share one microsecond. */
+  readonly inputs: number;
+}
+
 /** The last moment that the old history and the new one share. */
 export interface Rewind {
   readonly atUs: number;
@@ -40,8 +47,13 @@ export function isUndoable(logged: LoggedInput): boolean {
   return isChange(input) && !isCacheWrite(input) && !isByTutor && command?.program === undefined;
 }
 
+/** @returns the virtual time of the last change that `undo` would take back; 0 if there is none */
+export function lastChangeUs({ inputs }: World): number {
+  return inputs.findLast(isUndoable)?.at ?? 0;
+}
+
 /** A copy of the world at an earlier moment. */
-export function copyAt(world: World, { atUs, inputs }: Rewind): World {
+export function copyAt(world: World, { atUs, inputs }: ClusterMoment): World {
   const copy = world.fork();
   copy.rewind(atUs, inputs);
   return copy;

@@ -3,14 +3,14 @@
 import { hasGoals, lastTask } from '../format/lesson/tasks.ts';
 import { CheckSchedule } from '../goals/check-schedule.ts';
 import { checkGoal, type GoalResult, sendsRequests } from '../goals/goal-check.ts';
-import { type GoalState, rewoundGoal, unseen, updatedGoal } from '../goals/goal-state.ts';
+import { type GoalState, MET_GOAL, rewoundGoal, unseen, updatedGoal } from '../goals/goal-state.ts';
 import { check } from '../goals/goals.ts';
 import { firstShortCut } from '../goals/goals-in-copy.ts';
 import { isOnlyMirror } from '../goals/mirror-pod.ts';
 import { type ExpectedGoals, lookAhead } from '../goals/predict-goals.ts';
 import { unaskedHints, weakFixRemarks } from './hints.ts';
 import { type UntilRestart, watchRestarts } from './restart-watch.ts';
-import type { Rewind } from './rewinds.ts';
+import { lastChangeUs, type Rewind } from './rewinds.ts';
 import type { RunCore } from './run-core.ts';
 import { goalGroupsOf, isAchieved, isUnrecorded, type SavedRun, unsolved } from './run-state.ts';
 import { refusalAmong, type TakenShortCut } from './short-cuts/notice.ts';
@@ -87,13 +87,22 @@ export class RunGrader {
     });
   }
 
+  /** Records goals that the lesson's script has met. */
+  grant(goals: readonly string[]): void {
+    for (const id of goals) this.#solvedAtUs.set(id, this.#core.prepared.world.now);
+    this.#core.change((draft) => {
+      for (const id of goals) draft.goals[id] = MET_GOAL;
+      draft.solved.push(...unsolved(goals, this.#core.state));
+    });
+  }
+
   #hasReachedTask(): boolean {
     return this.#core.lesson.steps.slice(0, this.#core.state.farthest + 1).some(hasGoals);
   }
 
   /** Before the task, only the learner's own changes count: the text's commands may meet the goals on the way. */
   #isGraded(): boolean {
-    return this.#hasReachedTask() || this.#core.activity.hasOwnChange();
+    return this.#hasReachedTask() || (this.#core.activity.hasOwnChange() && !this.#core.play.timeline.isShowing);
   }
 
   /** Goals that send requests were not watched until now, so nobody knows how long they have held. */
@@ -140,6 +149,7 @@ export class RunGrader {
       if (shortCut?.en !== draft.shortCut?.en) draft.shortCut = shortCut;
     });
     this.#record(results, nowUs, isComplete, fleeting);
+    this.#reopenBroken();
     const isFixed =
       this.#core.play.isSolved() && shortCut === undefined && this.#core.watched().every((id) => this.#core.isMet(id));
     const weak = !isFixed
@@ -200,6 +210,21 @@ export class RunGrader {
         this.#solvedAtUs.set(id, nowUs);
         draft.solved.push(id);
       }
+    });
+  }
+
+  /** A task stays solved only if its goals hold when the learner leaves it. The last page keeps the cluster of the task before it. */
+  #reopenBroken(): void {
+    const { lesson, play, state } = this.#core;
+    const isLastPage = state.farthest === lesson.steps.length - 1;
+    const goals = lesson.steps[state.farthest - Number(isLastPage)]?.goals ?? [];
+    const changedAtUs = lastChangeUs(this.#core.prepared.world);
+    const isBroken = (id: string) =>
+      state.goals[id]?.since === undefined && changedAtUs >= (this.#solvedAtUs.get(id) ?? Number.POSITIVE_INFINITY);
+    if (!play.timeline.isOpen || play.timeline.isAway || !goals.some(isBroken)) return;
+    for (const id of goals) this.#solvedAtUs.delete(id);
+    this.#core.change((draft) => {
+      draft.solved = state.solved.filter((id) => !goals.includes(id));
     });
   }
 

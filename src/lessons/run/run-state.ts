@@ -8,8 +8,8 @@ import { type GoalState, unseen } from '../goals/goal-state.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import type { KeptActivity } from './activity.ts';
 import type { KeptMoments } from './moments/moment-watch.ts';
+import type { ClusterMoment } from './rewinds.ts';
 import type { Inventory } from './short-cuts/inventory.ts';
-import type { Standings } from './standing.ts';
 
 export interface RunState {
   readonly stepIndex: number;
@@ -33,17 +33,30 @@ export interface RunState {
   readonly weak: readonly string[];
   /** Ids of the predictions whose outcome cannot be seen any more, because the learner repaired the cluster first. */
   readonly overtaken: readonly string[];
-  /** Whether each step has found the cluster that it expects. Absent in older files. */
-  readonly standings?: Standings;
   /** The cause that `why` named before the lesson was solved. */
   readonly cause: string | undefined;
   readonly goals: Readonly<Record<string, GoalState>>;
-  /** Goals that were met together with all others of their step. Only a rewind to before that moment opens them again. */
+  /** Goals that were met together with all others of their step. A rewind to before that moment opens them again, and so does a change that breaks them before their step is left. */
   readonly solved: readonly string[];
   /** The forbidden shortcut that was taken. */
   readonly shortCut: LocalizedText | undefined;
   /** Remarks on the general short cuts by which the current task was solved. Absent in older files. */
   readonly shortCutRemarks?: readonly LocalizedText[];
+}
+
+export interface KeptTimeline {
+  /** When the farthest step began, or the task to which it belongs. */
+  readonly start: ClusterMoment;
+  /** By the id of a step, when the learner left it. `back` shows that moment. */
+  readonly ends: Readonly<Record<string, ClusterMoment>>;
+}
+
+/** A piece of a step's commands that is done, and when it ended. */
+export interface DonePiece extends ClusterMoment {
+  readonly step: number;
+  readonly isOfSolution: boolean;
+  /** Its index among the pieces of the step. */
+  readonly piece: number;
 }
 
 /** Data for resuming a lesson later, without its cluster. */
@@ -59,6 +72,10 @@ export interface SavedRun {
   readonly inventory?: Inventory;
   /** The learner's changes, from which the scene tells what fixed a fault. Values of Secrets are only hashes. Absent in older files. */
   readonly moments?: KeptMoments;
+  /** Absent in older files, and if the cluster has lost its past. */
+  readonly timeline?: KeptTimeline | undefined;
+  /** Absent in older files, and after an edit of the lesson. */
+  readonly done?: readonly DonePiece[] | undefined;
   /** Saved lessons contain this name. */
   readonly witness: SavedEvidence;
   /** An incident, packed, because no file describes it; see incidents/play.ts. */
@@ -122,10 +139,10 @@ export function focusOf(lesson: Lesson, state: RunState): Assignment {
   return assignmentAt(lesson, hasGoals(lesson.steps[stepIndex]!) || skipped < 0 ? stepIndex : skipped);
 }
 
-/** @returns the goals that are checked. A solved task is over, except for the last task */
+/** @returns the goals that are checked. A solved task is over once its step is left, except for the last task */
 export function watchedGoals(lesson: Lesson, { farthest, solved }: RunState): readonly string[] {
-  const { goals } = lastTask(lesson);
-  return goalsUpTo(lesson, farthest).filter((id) => Object.hasOwn(goals, id) || !solved.includes(id));
+  const lasting = [...Object.keys(lastTask(lesson).goals), ...(lesson.steps[farthest]?.goals ?? [])];
+  return goalsUpTo(lesson, farthest).filter((id) => lasting.includes(id) || !solved.includes(id));
 }
 
 /** Groups of goals that must be met together: those of each step, and those that no step lists. */

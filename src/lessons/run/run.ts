@@ -6,31 +6,34 @@ import type { Lesson, Question } from '../format/lesson/lesson.ts';
 import { stepIdsOf } from '../format/lesson/step-after-edit.ts';
 import { type Assignment, solutionAt, tasksOf } from '../format/lesson/tasks.ts';
 import type { HintCondition } from '../format/task/goal.ts';
-import { createEvidenceRecorder } from '../goals/evidence.ts';
+import { createEvidenceRecorder, type EvidenceRecorder } from '../goals/evidence.ts';
 import { hasChangedSince } from '../goals/last-change.ts';
 import type { Prepared } from '../start/prepare.ts';
 import { commandsEqualTo } from '../texts/same-command.ts';
 import type { RecordedCommand } from './activity.ts';
 import { type AdviceKind, keyOfAdvice } from './advice-keys.ts';
+import { piecesAt } from './commands/pieces.ts';
 import { type BegunLine, StepWork } from './commands/step-work.ts';
 import { HintGiver } from './hint-giver.ts';
 import { allHold, commandsSeenBy } from './hints.ts';
-import type { LessonPlay } from './lesson-play.ts';
-import type { CommandProgress, LineWork } from './line-work.ts';
+import type { Continuation, LessonPlay } from './lesson-play.ts';
+import type { CommandProgress } from './line-work.ts';
 import type { Edit } from './moments/edit.ts';
 import type { Moment, Problem } from './moments/moment.ts';
 import { MomentWatch } from './moments/moment-watch.ts';
+import { prepareNext } from './onward.ts';
 import type { OwnCause } from './own-cause.ts';
 import { problemsOf } from './problems.ts';
-import type { Rewind } from './rewinds.ts';
+import { isUndoable, type Rewind } from './rewinds.ts';
 import { RunCore } from './run-core.ts';
 import { RunGrader } from './run-grader.ts';
 import { adaptedTo, focusOf, isAchieved, type RunState, type SavedRun, unsolved } from './run-state.ts';
 import { offerBlockFiles } from './script/block-files.ts';
 import { scriptOf, textCommandsAt } from './script/demonstration.ts';
+import { hashOfSteps } from './script/hash-of-steps.ts';
 import { remarksOnReboots } from './short-cuts/reboots.ts';
 import { watchShortCuts } from './short-cuts/watch.ts';
-import type { Standing } from './standing.ts';
+import { Timeline } from './timeline/timeline.ts';
 import { type Experiment, openExperiments, showingCommand } from './verdicts.ts';
 import { Watchers } from './watchers.ts';
 
@@ -45,14 +48,17 @@ export function createRun(lesson: Lesson, entered: Prepared, clock?: () => numbe
 /** `LessonPlay` describes the public methods. */
 export class Run implements LessonPlay {
   readonly prepared: Prepared;
+  readonly timeline: Timeline;
   readonly watchers: Watchers;
   readonly #core: RunCore;
   readonly #hints: HintGiver;
   readonly #grader: RunGrader;
   /** The output that shows the answers to the lesson's questions. */
-  #evidence: ReturnType<typeof createEvidenceRecorder>;
+  #evidence: EvidenceRecorder;
   #work: StepWork;
-  #lastWork: LineWork | undefined;
+  /** The line that runs, with the evidence from before it, unless it is the step's next command. It may turn out to be an experiment. */
+  #unjudged: { readonly inputs: number; readonly evidence: EvidenceRecorder } | undefined;
+  #runningLines = 0;
   /** The running line may print their outcome too early, so it counts only when that line has been judged. */
   #doubted: readonly Experiment[] = [];
   /** A speaker has made changes here, which may be those of an experiment. */
@@ -61,12 +67,19 @@ export class Run implements LessonPlay {
   readonly #moments: MomentWatch;
 
   constructor(lesson: Lesson, entered: Prepared, clock = () => performance.now(), kept?: SavedRun) {
-    const { shell, world } = entered;
-    this.prepared = { ...entered, shell: { ...shell, run: (...command) => this.runCommand(shell, ...command) } };
-    this.watchers = new Watchers(world);
+    const { shell } = entered;
+    const host = { lesson: () => this.#core.lesson, state: () => this.#core.state, watchers: () => this.watchers };
+    this.timeline = new Timeline(entered.world, host, kept?.timeline);
+    // A task with a judge of its own has no timeline, and the judge tells worlds apart by their identity.
+    const world = new.target === Run ? this.timeline.world : entered.world;
+    const run: Shell['run'] = (...command) => this.#runLine(shell, ...command);
+    this.prepared = { ...entered, world, shell: { ...shell, run } };
+    this.watchers = new Watchers(world, () => this.timeline.noticeRewind());
     this.#core = new RunCore(this, lesson, kept);
     this.#evidence = createEvidenceRecorder(lesson, kept?.witness);
-    this.#work = this.#createWork(kept?.witness.commands);
+    this.#work = this.#createWork(kept);
+    if (kept && !kept.done && !lesson.demo)
+      this.#work.finish(piecesAt(lesson, this.#core.state.farthest).filter(({ command }) => this.hasRun(command)));
     // The goals come first, because the other watchers read their state.
     this.watchers.add({ timeWentBack: (rewind) => this.#forget(rewind) });
     this.watchers.add({ stepOpened: () => this.#offerFiles() });
@@ -106,21 +119,41 @@ export class Run implements LessonPlay {
     return unsolved(Object.keys(goals), this.state).length === 0 && this.#core.state.stepIndex === steps.length - 1;
   }
 
+  prepareNext(): Promise<Continuation | undefined> | undefined {
+    const parts = { work: this.#work, grader: this.#grader, moments: this.#moments, shortCuts: this.#shortCuts };
+    if (this.#runningLines === 0) this.timeline.catchUp();
+    return prepareNext(this.#core, parts);
+  }
+
   next(): void {
-    const [watched, task, { stepIndex }] = [this.#core.watched().length, this.#core.task(), this.#core.state];
+    const { farthest, stepIndex } = this.state;
+    if (stepIndex === farthest && stepIndex < this.lesson.steps.length - 1) {
+      this.timeline.showOpenStep();
+      this.timeline.leaveStep();
+    }
+    this.#openStep(stepIndex + 1);
+  }
+
+  keepRepair(): void {
+    this.timeline.adoptExperiment();
+    this.#openStep(this.lesson.steps.length - 1);
+  }
+
+  #openStep(index: number): void {
+    const [watched, task, { stepIndex }] = [this.#core.watched(), this.#core.task(), this.#core.state];
     this.#core.change((draft) => {
-      draft.stepIndex = Math.min(draft.stepIndex + 1, this.#core.lesson.steps.length - 1);
+      draft.stepIndex = Math.max(0, Math.min(index, this.#core.lesson.steps.length - 1));
       draft.farthest = Math.max(draft.farthest, draft.stepIndex);
     });
+    this.timeline.showOpenStep();
     if (this.#core.task() !== task) this.#shortCuts.beginTask();
-    if (this.#core.watched().length > watched || this.#core.task() !== task) this.#grader.schedule.checkAgain();
+    if (this.#core.watched().some((id) => !watched.includes(id)) || this.#core.task() !== task)
+      this.#grader.schedule.checkAgain();
     if (this.#core.state.stepIndex !== stepIndex) this.watchers.stepOpened();
   }
 
   back(): void {
-    if (this.#core.state.stepIndex === 0) return;
-    this.#core.change((draft) => void draft.stepIndex--);
-    this.watchers.stepOpened();
+    this.#openStep(this.state.stepIndex - 1);
   }
 
   answer(option: string): void {
@@ -169,13 +202,6 @@ export class Run implements LessonPlay {
     this.#core.activity.noteOffer(line);
   }
 
-  noteStanding(stepId: string, standing: Standing): void {
-    if (JSON.stringify(standing) === JSON.stringify(this.#core.state.standings?.[stepId] ?? {})) return;
-    this.#core.change((draft) => {
-      draft.standings = { ...this.#core.state.standings, [stepId]: standing };
-    });
-  }
-
   isSolutionShown(): boolean {
     const { stepId } = this.focus();
     return stepId === undefined
@@ -222,23 +248,25 @@ export class Run implements LessonPlay {
   }
 
   seen({ evidence }: Question): string | undefined {
-    return this.#evidence.seen(evidence) ?? (this.#core.state.cause || undefined);
+    return this.#judgedEvidence().seen(evidence) ?? (this.#core.state.cause || undefined);
   }
 
   saw(texts: readonly string[]): string | undefined {
-    return this.#evidence.seen(texts);
+    return this.#judgedEvidence().seen(texts);
   }
 
   shown(question: Question): string | undefined {
-    return this.#doubted.some(({ ask }) => ask === question) ? undefined : this.#evidence.shown(question.shownBy);
+    return this.#doubted.some(({ ask }) => ask === question)
+      ? undefined
+      : this.#judgedEvidence().shown(question.shownBy);
   }
 
   hasRun(line: string): boolean {
     return this.#evidence.hasRun(line);
   }
 
-  lastWork(): LineWork | undefined {
-    return this.#lastWork;
+  hasBegunStep(): boolean {
+    return this.#work.isBegun(this.state.stepIndex);
   }
 
   progressOf(index: number): CommandProgress | undefined {
@@ -256,9 +284,11 @@ export class Run implements LessonPlay {
     const { stepIndex } = this.#core.state;
     this.#core.state = adaptedTo(this.#core.state, stepIdsOf(this.#core.lesson), next);
     this.#grader.lessonEdited();
+    // A command that has run is not due again because its text has other words.
+    const kept = hashOfSteps(next) === hashOfSteps(this.#core.lesson) ? { done: this.#work.keep() } : undefined;
     this.#core.lesson = next;
     this.#evidence = createEvidenceRecorder(next);
-    this.#work = this.#createWork();
+    this.#work = this.#createWork(kept);
     this.#offerFiles();
     if (this.#core.state.stepIndex !== stepIndex) this.watchers.stepOpened();
   }
@@ -279,11 +309,15 @@ export class Run implements LessonPlay {
       activity: this.#core.activity.keep(),
       inventory: this.#shortCuts.keep(),
       moments: this.#moments.keep(),
-      witness: this.#evidence.keep(),
+      timeline: this.timeline.keep(),
+      done: this.#work.keep(),
+      witness: this.#judgedEvidence().keep(),
     };
   }
 
   async observe(): Promise<boolean> {
+    if (this.#runningLines === 0) this.timeline.catchUp();
+    if (this.#isInDoubt()) return false;
     const before = this.state;
     this.#moments.catchUp(this.#openTask());
     this.#passTime();
@@ -316,6 +350,52 @@ export class Run implements LessonPlay {
     return problemsOf(this.#core.lesson, this.#core.state);
   }
 
+  /** Only a line in the lesson's own cluster counts as work. */
+  async #runLine(shell: Shell, ...[line, write, signal]: Parameters<Shell['run']>): Promise<number> {
+    const { timeline } = this;
+    if (this.#runningLines++ === 0) timeline.catchUp();
+    try {
+      if (timeline.experiment) return await shell.run(line, write, signal);
+      if (timeline.isAway) return await this.#runAtEarlierStep(shell, line, write, signal);
+      return await this.runCommand(shell, line, write, signal);
+    } finally {
+      this.#runningLines--;
+      this.#unjudged = undefined;
+    }
+  }
+
+  /** The output is evidence, unless the line changes that step's cluster. */
+  async #runAtEarlierStep(shell: Shell, ...[line, write, signal]: Parameters<Shell['run']>): Promise<number> {
+    const { evidence } = this.#doubtLine();
+    const exitCode = await shell.run(line, this.#hearing(write), signal);
+    this.timeline.catchUp();
+    if (this.timeline.experiment) this.#evidence = evidence;
+    else this.#evidence.ran(line);
+    return exitCode;
+  }
+
+  #hearing(write: Parameters<Shell['run']>[1]): typeof write {
+    return (output, paged) => {
+      this.#evidence.hear(output);
+      write(output, paged);
+    };
+  }
+
+  #doubtLine() {
+    const evidence = createEvidenceRecorder(this.lesson, this.#evidence.keep());
+    this.#unjudged = { inputs: this.timeline.shown.inputCount, evidence };
+    return this.#unjudged;
+  }
+
+  /** Whether the running line has done something that may begin an experiment. */
+  #isInDoubt(): boolean {
+    return this.#unjudged !== undefined && this.timeline.shown.inputsSince(this.#unjudged.inputs).some(isUndoable);
+  }
+
+  #judgedEvidence(): EvidenceRecorder {
+    return this.#unjudged && this.#isInDoubt() ? this.#unjudged.evidence : this.#evidence;
+  }
+
   /** Runs a line of the learner, and records its output and its changes. */
   protected async runCommand(shell: Shell, ...[line, write, signal]: Parameters<Shell['run']>): Promise<number> {
     this.watchers.noticeRewind();
@@ -328,10 +408,9 @@ export class Run implements LessonPlay {
     // The line may be another spelling of a command in the text. `#judge` decides that when the line has ended.
     const mayBeText = isInText || begun.due.some(({ command }) => isFromText(this.#core.lesson, command));
     const end = this.#core.activity.begin({ line, spelled }, mayBeText, this.#core.taskInHand());
-    const hear: typeof write = (output, paged) => {
-      this.#evidence.hear(output);
-      write(output, paged);
-    };
+    const { isShowing, turn } = this.timeline;
+    const earlier = isShowing ? this.#doubtLine().evidence : undefined;
+    if (begun.due[0] && begun.whole.includes(begun.due[0])) this.#unjudged = undefined;
     const excuse = mayBeText ? this.#shortCuts.beforeText(this.#core.task()) : undefined;
     // The text's commands on the way to a task set it up, and may break something.
     const isBeforeTask = this.#core.state.farthest < this.#core.task().step;
@@ -342,13 +421,20 @@ export class Run implements LessonPlay {
     this.#doubted = experiments.filter(
       ({ step }) => !this.#isDemonstrated && this.#work.skippedBy(begun, step).length > 0,
     );
-    this.#lastWork = undefined;
     let respelled: string | undefined;
     try {
-      const exitCode = await shell.run(line, hear, signal);
-      const work = await this.#judge(begun, equal, experiments, this.#core.activity.noteResult(shell, exitCode));
+      const exitCode = await shell.run(line, this.#hearing(write), signal);
+      const hasFailed = this.#core.activity.noteResult(shell, exitCode);
+      // The line may have been `rewind`, or the learner may have opened another step meanwhile.
+      this.watchers.noticeRewind();
+      if (this.timeline.turn !== turn) return exitCode;
+      const work = await this.#judge(begun, equal, experiments, hasFailed);
+      if (earlier && (await this.#work.strays(begun, work)) && this.timeline.turn === turn) {
+        this.#evidence = earlier;
+        this.timeline.beginExperiment(begun);
+      }
+      this.timeline.accept();
       respelled = mayBeText && !isInText && work?.isPure ? work.commands[0] : undefined;
-      this.#lastWork = work;
       return exitCode;
     } finally {
       this.#doubted = [];
@@ -367,8 +453,6 @@ export class Run implements LessonPlay {
    * @param equal  the commands of all steps that the line equals
    */
   async #judge(begun: BegunLine, equal: readonly string[], experiments: readonly Experiment[], hasFailed: boolean) {
-    // The line may have been `rewind`.
-    this.watchers.noticeRewind();
     const isPrinted = ({ shownBy }: Question) => this.#evidence.shown(shownBy) !== undefined;
     const lacksOutcome = experiments.some(
       ({ ask, step }) => step === begun.step && ask.shownBy.length > 0 && !isPrinted(ask),
@@ -386,14 +470,15 @@ export class Run implements LessonPlay {
     return work;
   }
 
-  #createWork(ranEarlier: readonly string[] = []): StepWork {
+  #createWork(kept: Partial<SavedRun> | undefined): StepWork {
     const showsSolution = (step: number) =>
       step === this.#core.state.stepIndex &&
       solutionAt(this.#core.lesson, step) !== undefined &&
       this.isSolutionShown();
     return new StepWork(this.prepared.world, this.#core.lesson, {
       canCopy: this.canTryCommands(),
-      ranEarlier,
+      ranEarlier: kept?.done ? [] : (kept?.witness?.commands ?? []),
+      doneEarlier: kept?.done,
       showsSolution,
     });
   }

@@ -2,8 +2,8 @@
 
 export type StepRemark = { readonly markdown: string } & (
   | {
-      /** `aside`: on the learner's fix. `shortCut`: a forbidden one was taken. `difference`: the step expects another cluster. */
-      readonly kind: 'aside' | 'difference' | 'shortCut';
+      /** `aside`: on the learner's fix. `shortCut`: a forbidden one was taken. `experiment`: the text is about another cluster than the one on the screen. */
+      readonly kind: 'aside' | 'experiment' | 'shortCut';
     }
   | {
       /** The solution does not work from here. The remark ends with the way back. */
@@ -17,7 +17,7 @@ export type StepRemark = { readonly markdown: string } & (
 
 type Kind = StepRemark['kind'];
 
-const ranks: Readonly<Record<Kind, number>> = { aside: 0, shortCut: 1, setback: 2, difference: 3 };
+const ranks: Readonly<Record<Kind, number>> = { aside: 0, shortCut: 1, setback: 2, experiment: 3 };
 
 /** Remarks of one kind keep their order. A loss replaces the remark on a short cut, because it says the same and names the way back. */
 export function orderRemarks(remarks: readonly StepRemark[]): StepRemark[] {

@@ -1,4 +1,5 @@
 /** Tries commands in a copy of a learner's cluster, before the tutor proposes them. The copy's shell has no editor and no real files. */
+
 import { isSamePlace } from '../../shell/laptop/terminals/place.ts';
 import { isTooLargeToFork } from '../../shell/why/core/finding.ts';
 import type { World } from '../../sim/cluster/world.ts';
@@ -6,9 +7,9 @@ import { type Goal, predicatesIn } from '../format/task/goal.ts';
 import { check, checkGoalIn } from '../goals/goals.ts';
 import { hasChangedSince } from '../goals/last-change.ts';
 import { enter, type Prepared } from '../start/prepare.ts';
-import { withinLimit } from '../start/time-limit.ts';
 import { letPass } from '../start/unseen.ts';
 import type { LessonPlay } from './lesson-play.ts';
+import { typeInCopy } from './script/type-in-copy.ts';
 import type { Typed } from './script/type-line.ts';
 
 export interface Tried {
@@ -20,9 +21,6 @@ export interface Tried {
   readonly isSolved: boolean;
 }
 
-const LINE_SECONDS = 60;
-/** A loop that waits for nothing uses hardly any virtual time. */
-const LINE_ROUNDS = 2_000;
 const SETTLE_SECONDS = 10;
 
 /**
@@ -63,7 +61,7 @@ async function isBroken(goal: Goal, before: World, after: World): Promise<boolea
 }
 
 /** A copy whose shell is on the learner's machine and in their directory, with their aliases and plain variables. */
-async function copyAtPlace({ shell, world }: Prepared): Promise<Prepared | undefined> {
+async function copyAtPlace({ gateway: { world }, shell }: Prepared): Promise<Prepared | undefined> {
   const place = shell.place();
   const { state } = world.kernel;
   if (place.kind !== 'machine' || isTooLargeToFork(state) || !state.hosts.has(place.host)) return undefined;
@@ -75,20 +73,4 @@ async function copyAtPlace({ shell, world }: Prepared): Promise<Prepared | undef
   for (const line of [...(host === 'laptop' ? [] : [`ssh ${host}`]), `cd ${directory}`, ...settings])
     await typeInCopy(copy, line);
   return isSamePlace(copy.shell.place(), place) ? copy : undefined;
-}
-
-export async function typeInCopy(
-  { gateway, shell }: Prepared,
-  line: string,
-  limitSeconds = LINE_SECONDS,
-): Promise<Typed> {
-  let output = '';
-  const write = (text: string) => {
-    output += text;
-  };
-  const endless = new AbortController();
-  const cancel = gateway.alarmAfterRounds(LINE_ROUNDS, () => endless.abort());
-  const exitCode = await withinLimit(gateway, limitSeconds, (signal) => shell.run(line, write, signal), endless.signal);
-  cancel();
-  return { line, exitCode, output };
 }

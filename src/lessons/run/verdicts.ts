@@ -1,7 +1,7 @@
 /**
  * Verdicts on answers: whether an answer was right given what the learner had seen, and when to show that. Never before the learner can see
- * the outcome, and at the latest where the lesson explains it. If the experiment of a prediction did not run, or ran in
- * another cluster than the script's, the learner is told what the script leads to, and the prediction gets no mark.
+ * the outcome, and at the latest where the lesson explains it. If the commands that test a prediction did not run, or the learner
+ * repaired the cluster before them, the learner is told what the script leads to, and the prediction gets no mark.
  */
 
 import type { Lesson, Question } from '../format/lesson/lesson.ts';
@@ -10,7 +10,6 @@ import { commandsIn } from '../texts/commands-in.ts';
 import { isSlowly } from '../texts/slowly.ts';
 import type { LessonPlay } from './lesson-play.ts';
 import { unsolved } from './run-state.ts';
-import { standingAt } from './standing.ts';
 
 export interface Verdict {
   /** Id of the question's step. */
@@ -20,7 +19,7 @@ export interface Verdict {
   readonly isRight: boolean;
   /** The printed line that shows it; '' if there is none. */
   readonly seen: string;
-  /** Why a prediction gets no mark: its experiment did not run, or this cluster took another course than the script. */
+  /** Why a prediction gets no mark: its commands did not run, or they did not show the outcome. */
   readonly unmarked?: 'overtaken' | 'untried' | undefined;
 }
 
@@ -57,7 +56,7 @@ function whyUnmarked(run: LessonPlay, askedAt: number): Verdict['unmarked'] {
   const { id = '', ask } = lesson.steps[askedAt] ?? {};
   if (ask === undefined || !hasExperiment(lesson, askedAt)) return undefined;
   const at = observedAt(lesson, askedAt);
-  if (state.overtaken.includes(id) || hasDiffered(run, at)) return 'overtaken';
+  if (state.overtaken.includes(id)) return 'overtaken';
   if (ask.testedBy !== undefined) return run.holds(ask.testedBy) ? undefined : 'untried';
   const command = showingCommand(lesson, askedAt);
   const isUnseen = ask.shownBy.length > 0 && run.shown(ask) === undefined;
@@ -65,18 +64,6 @@ function whyUnmarked(run: LessonPlay, askedAt: number): Verdict['unmarked'] {
   const isPassed =
     at === lesson.steps.length - 1 ? state.farthest === at && isUnseen : state.farthest > at && !hasShown(run, askedAt);
   return isPassed ? 'untried' : undefined;
-}
-
-function hasDiffered(run: LessonPlay, index: number): boolean {
-  const { difference, isLate } = standingAt(run, index);
-  return difference !== undefined && !isLate;
-}
-
-/** True if this step shows the outcomes of predictions, and the learner has seen them all. */
-export function hasShownOutcomes(run: LessonPlay, index: number): boolean {
-  const { lesson } = run;
-  const asked = [...lesson.steps.keys()].filter((at) => hasExperiment(lesson, at) && observedAt(lesson, at) === index);
-  return asked.length > 0 && asked.every((at) => hasShown(run, at));
 }
 
 /** False for a hypothesis, and for a question for thought, which the last step answers in words. */
@@ -123,8 +110,7 @@ export function verdictsAt(run: LessonPlay, index: number): readonly Verdict[] {
   return steps.slice(0, index).flatMap(({ id, ask }, from) => {
     if (ask === undefined) return [];
     const at = observedAt(run.lesson, from);
-    // In a cluster that differs, the learner may still get the expected one and run the experiment there.
-    const isOut = hasShown(run, from) && !hasDiffered(run, at);
+    const isOut = hasShown(run, from);
     const isLast = index === steps.length - 1;
     // Without having seen the outcome, the learner gets the verdict on the next page, or with an open task on the last one.
     const isLate = !isOut && index === at + 1 && unsolved(steps[at]?.goals ?? [], run.state).length === 0;

@@ -39,12 +39,17 @@ export class Watchers<Ended = EndedCommand> {
   /** The work whose result is still wanted. */
   readonly #awaited = new Set<SlowWork<unknown>>();
   readonly #takeRewind: (() => Rewind | undefined) | undefined;
+  readonly #beforeLook: (() => void) | undefined;
   #isCommandRunning = false;
   #revision = 0;
   #reportedRevision = 0;
 
-  /** @param world  without it, time never goes back */
-  constructor(world?: World) {
+  /**
+   * @param world       without it, time never goes back
+   * @param beforeLook  is called before each look for a rewind
+   */
+  constructor(world?: World, beforeLook?: () => void) {
+    this.#beforeLook = beforeLook;
     this.#takeRewind = world && watchRewinds(world);
   }
 
@@ -90,10 +95,16 @@ export class Watchers<Ended = EndedCommand> {
 
   /** A world does not report a rewind, so call it before you read what a watcher has found. It is cheap. */
   noticeRewind(): void {
+    this.#beforeLook?.();
     const rewind = this.#takeRewind?.();
     if (!rewind) return;
     this.noteChange();
     for (const watcher of this.#announce('timeWentBack')) watcher.timeWentBack?.(rewind);
+  }
+
+  /** Call it after the world was replaced by an equal copy, which looks like a rewind. */
+  forgetRewind(): void {
+    this.#takeRewind?.();
   }
 
   /** No watcher waits for another. @param onChange  is called as soon as one of them has something new to show */

@@ -72,6 +72,7 @@ function shellOnDemand(gateway: Gateway, options: ShellOptions): Shell {
     errors: () => shell?.errors() ?? '',
     whyOrigin: () => shell?.whyOrigin(),
     history: () => shell?.history() ?? [],
+    settings: () => shell?.settings() ?? '',
     forgetHistory: () => open().forgetHistory(),
     run: (line, write, signal) => open().run(line, write, signal),
     runScript: (text, how) => open().runScript(text, how),

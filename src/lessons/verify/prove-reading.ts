@@ -4,13 +4,7 @@ import type { Lesson } from '../format/lesson/lesson.ts';
 import { hasGoals, solutionAt } from '../format/lesson/tasks.ts';
 import { createEvidenceRecorder } from '../goals/evidence.ts';
 import { stableSeconds } from '../goals/goals-in-copy.ts';
-import {
-  falsePremise,
-  isSolvedByWaiting,
-  lastingPremisesAt,
-  premisesAt,
-  settlePremises,
-} from '../run/premises/check-premises.ts';
+import { falsePremise, isSolvedByWaiting, lastingPremisesAt, premisesAt, settlePremises } from '../run/premises.ts';
 import { awaitedAt, missingOf } from '../run/script/awaited.ts';
 import { followedCommandsAt } from '../run/script/demonstration.ts';
 import { playStep } from '../run/script/play-step.ts';

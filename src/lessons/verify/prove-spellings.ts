@@ -1,17 +1,17 @@
-/** Plays a lesson in other spellings, under the tutor's own watch: no step may get a notice, and no prediction may lose its verdict. */
+/** Plays a lesson in other spellings, under the tutor's own watch: no line may begin an experiment, and no prediction may lose its verdict. */
 
 import { advanceInPieces } from '../../shell/boot/booted-world.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import type { Lesson } from '../format/lesson/lesson.ts';
 import type { LessonPlay } from '../run/lesson-play.ts';
-import { premisesAt, settlePremises } from '../run/premises/check-premises.ts';
-import { differenceOf, PremiseWatch } from '../run/premises/premise-watch.ts';
+import { premisesAt, settlePremises } from '../run/premises.ts';
 import { createRun } from '../run/run.ts';
 import { unsolved } from '../run/run-state.ts';
 import { awaitedAt } from '../run/script/awaited.ts';
 import { followedCommandsAt } from '../run/script/demonstration.ts';
 import { playLines } from '../run/script/play-step.ts';
 import { typeLine } from '../run/script/type-line.ts';
+import { openWithoutScreen } from '../run/timeline/timeline.ts';
 import { hasExperiment, observedAt, verdictsAt } from '../run/verdicts.ts';
 import type { Prepared } from '../start/prepare.ts';
 import { letPass } from '../start/unseen.ts';
@@ -51,7 +51,7 @@ export async function proveSpellings(lesson: Lesson, start: World, copyOf: Copie
     const own = [...problems].filter((problem) => !known.some((step) => step.problems.has(problem)));
     if (own.length === 0 && !isRespelled(index)) return [];
     const { typed = [] } = respelled.slice(0, index + 1).findLast((step) => step.typed.length > 0) ?? {};
-    const problem = `${own.join(', and ')} after: ${typed.join(' ⏎ ')}. Let premises, goals and shownBy describe the effect, or put commands that must run at once in { …; }`;
+    const problem = `${own.join(', and ')} after: ${typed.join(' ⏎ ')}. Let goals and shownBy describe the effect, or put commands that must run at once in { …; }`;
     return result(`step ${lesson.steps[index]?.id}: works in other spellings`, own.length === 0, problem);
   });
 }
@@ -71,7 +71,7 @@ function otherSpelling(copyOf: Copier): Spelling {
 /** @returns the steps up to the first whose goals are not met, because each further step would fail for the same reason */
 async function play(lesson: Lesson, prepared: Prepared, spelling: Spelling): Promise<PlayedStep[]> {
   const run = createRun(lesson, prepared);
-  run.watchers.add(new PremiseWatch(run));
+  openWithoutScreen(run.timeline);
   const played: PlayedStep[] = [];
   for (const { goals } of lesson.steps) {
     played.push(await playOpenStep(run, spelling));
@@ -91,9 +91,9 @@ async function playOpenStep(run: LessonPlay, spelling: Spelling): Promise<Played
     await run.observe();
     watchers.goalsChecked();
     await watchers.tick(() => {});
-    const difference = differenceOf(run);
-    if (difference?.kind === 'premise') problems.add(`the tutor says that ${difference.name} is false`);
-    else if (difference) problems.add('the tutor says that the task was solved beforehand');
+    if (!run.timeline.experiment) return;
+    problems.add('the tutor takes it for an experiment');
+    run.timeline.adoptExperiment();
   };
   await look();
   await settlePremises(world, lesson, premisesAt(lesson, index));

@@ -103,7 +103,7 @@ export function statementsOn(model: ViewModel): readonly [above: Statement[], pi
       ]),
       ...statements('goal', reasonsOf(lesson, shortCutAdvice(model)).flatMap(spoken)),
       ...statements('goal', remarksOf(lesson, 'setback').flatMap(spoken)),
-      ...statements('goal', remarksOf(lesson, 'difference').flatMap(spoken)),
+      ...statements('goal', remarksOf(lesson, 'experiment').flatMap(spoken)),
       ...statements(
         'text',
         success ? spoken(`${success}.`) : [],

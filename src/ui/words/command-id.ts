@@ -14,7 +14,7 @@ export type CommandId =
   | ('close' | 'help' | 'fullHelp' | 'language' | 'large' | 'mouse' | 'zoom' | 'quit')
   | ('answer' | 'back' | 'goal' | 'hint' | 'more' | 'next' | 'restart' | 'skip' | 'solution' | 'study' | 'takeCommand')
   | ('nextStep' | 'previousStep' | 'skipRepaired' | 'goToTask' | 'goOn' | 'nextLesson' | 'skipToLesson' | 'openLesson')
-  | ('takeChoice' | 'skipExercise' | 'restartLesson' | 'takeExpectedCluster' | 'chooseOption' | 'showHint')
+  | ('takeChoice' | 'skipExercise' | 'restartLesson' | 'returnToLesson' | 'keepRepair' | 'chooseOption' | 'showHint')
   | ('noteView' | 'showSolution' | 'showMore' | 'showLess' | 'printSolution' | 'printGoals')
   | ('try' | 'stopTry' | 'look' | 'endLook' | 'output' | 'compareWithSolution' | 'useSolution')
   | ('skills' | 'skillsBack' | 'skillSelect' | 'skillNext' | 'skillPractice' | 'skillArea')

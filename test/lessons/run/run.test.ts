@@ -155,8 +155,8 @@ describe('a goal', () => {
     await create('b');
     await create('a');
     expect(run.state.solved).toEqual(['a']);
-    await type('kubectl delete configmap a', { deletes: 'configmap/a' });
     goTo('two');
+    await type('kubectl delete configmap a', { deletes: 'configmap/a' });
     await wait(0);
     expect([run.state.solved, run.state.goals['a']?.met]).toEqual([['a', 'b'], true]);
   });
@@ -345,15 +345,6 @@ describe('a command', () => {
     expect(run.moments()).toMatchObject([{ isPresent: false, repair: { text: { en: 'ConfigMap a created' } } }]);
     expect(run.moments()).toBe(run.moments());
   });
-});
-
-test('the state stays the same object while a step finds the cluster as before', () => {
-  const { run } = fakeRun(ONE_TASK);
-  const { state } = run;
-  run.noteStanding('look', {});
-  expect(run.state).toBe(state);
-  run.noteStanding('look', { difference: 'a' } as never);
-  expect(run.state.standings).toEqual({ look: { difference: 'a' } });
 });
 
 describe('a check', () => {

@@ -7,22 +7,22 @@ const remarks = {
   shortCut: { kind: 'shortCut' },
   noSolution: { kind: 'setback' },
   loss: { kind: 'setback', loss: { goal: undefined } },
-  difference: { kind: 'difference' },
+  experiment: { kind: 'experiment' },
 } as const;
 
 test.each<[(keyof typeof remarks)[], string[]]>([
   [[], []],
   [
-    ['difference', 'noSolution', 'shortCut', 'first'],
-    ['first', 'shortCut', 'noSolution', 'difference'],
+    ['experiment', 'noSolution', 'shortCut', 'first'],
+    ['first', 'shortCut', 'noSolution', 'experiment'],
   ],
   [
     ['second', 'shortCut', 'first'],
     ['second', 'first', 'shortCut'],
   ],
   [
-    ['shortCut', 'difference', 'loss', 'first'],
-    ['first', 'loss', 'difference'],
+    ['shortCut', 'experiment', 'loss', 'first'],
+    ['first', 'loss', 'experiment'],
   ],
 ])('the remarks %j are shown as %j', (given, shown) => {
   const ordered = orderRemarks(given.map((name): StepRemark => ({ ...remarks[name], markdown: name })));

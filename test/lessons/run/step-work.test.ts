@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { verdictOn } from '../../../src/lessons/run/verdicts.ts';
 import { splitLine } from '../../../src/shell/laptop/canonical/line.ts';
-import { fileExists, question, runAt, type TinyStep, tinyLesson, typeIn } from '../tiny-lesson.ts';
+import { question, runAt, type TinyStep, tinyLesson, typeIn } from '../tiny-lesson.ts';
 
 test.each([
   ['a && b; c', ['a', 'b', 'c']],
@@ -18,10 +18,9 @@ test.each([
 
 const RAN = { kind: 'ran' };
 const begun = (rest: string) => ({ kind: 'begun', rest });
-const premises = { made: { holds: [fileExists('made')], not: [] } };
 
 async function after(steps: TinyStep[], lines: readonly string[]) {
-  const run = runAt(tinyLesson([...steps, { id: 'end' }], { premises }));
+  const run = runAt(tinyLesson([...steps, { id: 'end' }]));
   await typeIn(run, ...lines);
   return run;
 }
@@ -65,12 +64,12 @@ test('a rewind takes back a command that was done in another way', async () => {
   const { inputCount, now } = run.prepared.world;
   await typeIn(run, 'echo a | tee a');
   run.prepared.world.rewind(now, inputCount);
-  expect(run.progressOf(0)).toBeUndefined();
+  expect(run.progressOf(0)).toEqual({ kind: 'due' });
 });
 
 test.each([
   ['echo a | tee a', false],
-  ['echo a | tee a b', true],
+  ['echo a | tee a /etc/b', true],
   ['echo b | tee a', true],
 ])('on the way to a task, %j is a change of the learner’s own: %s', async (line, isOwn) => {
   const steps = [
@@ -78,18 +77,6 @@ test.each([
     { id: 'task', goals: ['done'] },
   ];
   expect((await after(steps, [line])).hasOwnChange()).toBe(isOwn);
-});
-
-test.each<[string, string[], object | undefined]>([
-  ['echo a > made', ['echo b > made'], { kind: 'needless' }],
-  ['echo a > made', ['echo b > other'], undefined],
-  ['echo a > other', ['echo b > made'], undefined],
-])('if the next step assumes a file, %j after %j', async (command, lines, progress) => {
-  const steps = [
-    { id: 'one', commands: [command] },
-    { id: 'two', premise: ['made'] },
-  ];
-  expect((await after(steps, lines)).progressOf(0)).toEqual(progress);
 });
 
 describe.each([[['seen']], [[]]])('a prediction that is shown by %j', (shownBy) => {
@@ -113,19 +100,4 @@ describe.each([[['seen']], [[]]])('a prediction that is shown by %j', (shownBy) 
     run.next();
     expect([verdictOn(run, 'bet') !== undefined, before]).toEqual([isMarked, progress]);
   });
-});
-
-test.each([
-  [['echo seen here > a', 'cat a'], true],
-  [['touch b', 'echo seen'], false],
-])('whether another change has made the experiment after %j: %s', async (lines, isMarked) => {
-  const bet = { id: 'bet', ask: question({ observeAt: 'try', shownBy: ['seen'] }) };
-  const run = await after([bet, { id: 'try', commands: ['echo seen > a', 'cat a'] }], []);
-  run.answer('yes');
-  run.next();
-  await typeIn(run, ...lines);
-  expect([run.shown(bet.ask) !== undefined, run.progressOf(0)]).toEqual([
-    isMarked,
-    { kind: isMarked ? 'needless' : 'due' },
-  ]);
 });

@@ -18,14 +18,13 @@ const HYPOTHESIS = { evidence: ['200'] };
 const ALSO = { ...PREDICTION, also: [{ answer: 'no', evidence: ['404'] }] };
 const TESTED = { observeAt: 'fix', testedBy: [{ kind: 'run', text: 'curl' } as const] };
 
-/** @param script  words: an option, the output of curl, `repair`, `differ`, or the id of a step to go to */
+/** @param script  words: an option, the output of curl, `repair`, or the id of a step to go to */
 async function played(ask: Partial<Question>, script: string) {
   const { run, type, create, goTo } = fakeRun(lessonAsking(ask));
   for (const word of script.split(' ')) {
     if (word === 'yes' || word === 'no') run.answer(word);
     else if (/^\d+$/.test(word)) await type('curl web', { prints: word });
     else if (word === 'repair') await create('a');
-    else if (word === 'differ') run.noteStanding('try', { difference: 'a' } as never);
     else goTo(word);
   }
   return run;
@@ -42,7 +41,6 @@ test.each<[Partial<Question>, string, string]>([
   [PREDICTION, '200 yes read', 'read: right untried'],
   [PREDICTION, 'yes try 503 read', 'read: right overtaken'],
   [PREDICTION, 'yes repair read', 'read: right overtaken'],
-  [PREDICTION, 'yes try 200 differ read', 'read: right overtaken'],
   [ALSO, '404 no try 200', 'try: right 404'],
   [ALSO, 'no try 200', 'try: wrong 200'],
   [{ observeAt: 'try' }, 'yes try 503', 'try: right'],

@@ -64,17 +64,6 @@ describe('a lesson', () => {
     ]);
   });
 
-  test('fails if that brings a notice, and a pack gets a warning', async () => {
-    const lesson = withPremise('rm kept; touch kept');
-    const problem = expect.stringMatching(/^the tutor says that kept is false after: rm kept ⏎ touch kept\. /);
-    expect(await checksOf(lesson)).toMatchObject([{ ok: false, detail: problem }]);
-    expect(await checksOf(lesson, true)).toMatchObject([{ ok: true, warning: problem }]);
-  });
-
-  test('is not blamed for the spelling if its own lines bring the notice too', async () => {
-    expect(await checksOf(withPremise('rm kept; true'))).toMatchObject([{ ok: true }]);
-  });
-
   test('fails if a prediction loses its verdict', async () => {
     const ask = { options: ['yes', 'no'], answer: 'yes', observeAt: 'try', shownBy: ['waited 0'] };
     const sections = {

@@ -9,7 +9,7 @@ let app: OpenTutor;
 beforeAll(async () => {
   app = await openTutor(100, 'en', { lessonId: 'service-selector' });
   await app.settled();
-  while (app.tutor.state.lesson?.kind !== 'do') app.press('f6');
+  while (app.tutor.state.lesson?.kind !== 'do') await app.nextStep();
 });
 afterAll(() => app.close());
 

@@ -40,6 +40,8 @@ export interface OpenTutor {
   press(...names: readonly string[]): void;
   /** Types a line, presses Enter, and waits until the prompt is back. */
   run(line: string): Promise<void>;
+  /** Opens the next step without a question, and waits until the lesson has run the commands that this skips. */
+  nextStep(): Promise<void>;
   /** Clicks on the first place where the screen has this text. */
   click(text: string): void;
   /** Waits until nothing is loading and no command runs, also not in the coach's copy. */
@@ -188,6 +190,10 @@ export function drive(
     press,
     run(line) {
       press(...line, 'enter');
+      return settled();
+    },
+    nextStep() {
+      tutor.give('nextStep');
       return settled();
     },
     click(text) {

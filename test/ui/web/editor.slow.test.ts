@@ -186,7 +186,7 @@ inBrowser(
     await learner.taps('Replace the text');
     await page.keyboard.type('.none');
     await learner.taps('Save and apply');
-    await learner.sees('pod/cache created');
+    await learner.sees('pod/cache configured');
     await isClosed(learner);
 
     await page.locator('.prompt textarea').fill('sleep 10; kubectl describe pod cache');

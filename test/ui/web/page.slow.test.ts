@@ -59,8 +59,12 @@ inBrowser('a lesson is solved with keys, survives a reload, and its progress goe
   await expect.poll(saved, { timeout: 120_000, interval: 1_000 }).toMatch(/stepIndex\W+1/);
   await learner.page.reload();
   expect(await learner.sees('step 2 of 6')).toContain('configmap/before-reload created');
+  await learner.enters('undo');
+  await learner.sees('Your own experiment');
   await learner.enters('kubectl get configmap before-reload -o name');
   await learner.sees(/^configmap\/before-reload$/m);
+  await learner.page.getByRole('button', { name: 'Return to the lesson' }).click();
+  await learner.sees('You are back in the lesson');
 
   await toTask(learner);
   await learner.enters('kubectl edit deployment web');

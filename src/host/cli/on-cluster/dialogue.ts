@@ -8,6 +8,10 @@ import { nextHint, type Situation, weakFixRemarks } from '../../../lessons/run/h
 import { simulatedCommandIn } from '../../../lessons/run/real/commands.ts';
 import { type Kubectl, unmetOn } from '../../../lessons/run/real/real-goals.ts';
 import { isObservable, type RealLesson } from '../../../lessons/run/real/real-lesson.ts';
+import { AT_START } from '../../../lessons/run/run-state.ts';
+import { textCommandsAt } from '../../../lessons/run/script/demonstration.ts';
+import { taskAt } from '../../../lessons/run/timeline/task-steps.ts';
+import { commandsEqualTo } from '../../../lessons/texts/same-command.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { createTheme } from '../../../ui/ink/theme.ts';
 import { textFor } from '../../../ui/tutor/app/text/text.ts';
@@ -32,18 +36,22 @@ interface Progress {
   readonly typed: string[];
   /** What the tutor has said last about the goals, so that it says nothing twice. */
   lastNews: string;
+  /** The learner has changed the cluster in another way than the steps do. A real cluster has no copy to return to, so the texts are only marked. */
+  hasOwnChange: boolean;
 }
 
 const WIDTH = 80;
 const WATCH_PAUSE_MS = 2_000;
 const WAIT_LIMIT_MS = 90_000;
+const CHANGE =
+  /\b(k|kubectl) (?!.*--dry-run)(\S+ )*?(annotate|apply|create|delete|edit|expose|label|patch|replace|rollout (pause|restart|resume|undo)|run|scale|set)\b/;
 const SOLVED = 'solved';
 const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
 
 /** Returns when the learner quits or interrupts it. */
 export async function converse(dialogue: Dialogue): Promise<void> {
   const { shell, lesson, language, namespace, place, prompt } = dialogue;
-  const progress: Progress = { step: 0, hints: [], typed: [], lastNews: '' };
+  const progress: Progress = { step: 0, hints: [], typed: [], lastNews: '', hasOwnChange: false };
   const words = ON_CLUSTER_TEXT[language];
   const { title, summary } = lesson.texts[language];
   show(dialogue, `# ${title}\n\n${summary}\n\n${words.intro(namespace, `\`${place.cwd}\``)}\n\n${words.help}`);
@@ -86,6 +94,10 @@ async function follow(dialogue: Dialogue, progress: Progress, line: string): Pro
   else if (line !== '') {
     progress.typed.push(line);
     await shell.run(line, dialogue.place);
+    if (!CHANGE.test(line) || commandsEqualTo(line, textCommandsAt(lesson, progress.step, 'en')).length > 0) return;
+    if (!isShowing(dialogue, progress)) return;
+    progress.hasOwnChange = true;
+    markText(dialogue, progress);
   }
 }
 
@@ -127,8 +139,17 @@ function show({ shell }: Dialogue, markdown: string): void {
   );
 }
 
-function showStep(dialogue: Dialogue, { step: index }: Progress): void {
-  const { shell, lesson, language } = dialogue;
+function isShowing({ lesson }: Dialogue, { step }: Progress): boolean {
+  return taskAt(lesson, AT_START, step) === undefined;
+}
+
+function markText(dialogue: Dialogue, progress: Progress): void {
+  if (progress.hasOwnChange && isShowing(dialogue, progress))
+    show(dialogue, textFor(dialogue.language).learning.timeline.experiment);
+}
+
+function showStep(dialogue: Dialogue, progress: Progress): void {
+  const [{ shell, lesson, language }, index] = [dialogue, progress.step];
   const text = textFor(language).lesson;
   const { steps, options } = lesson.texts[language];
   const { id, ask, goals } = lesson.steps[index]!;
@@ -139,6 +160,7 @@ function showStep(dialogue: Dialogue, { step: index }: Progress): void {
   for (const [number, option] of optionOrder(lesson, { id, ask }, lesson.world.seed).entries())
     shell.say(`  ${number + 1}. ${(options[`${id}/${option}`] ?? option).replaceAll('`', '')}`);
   showGoals(dialogue, goals);
+  markText(dialogue, progress);
 }
 
 function showGoals({ shell, lesson, language, watch }: Dialogue, goals: readonly string[]): void {

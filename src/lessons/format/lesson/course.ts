@@ -16,6 +16,9 @@ export interface Chapter {
   readonly track: string;
 }
 
+/** The lesson in which the learner builds a whole application. */
+export const FINALE = 'grand-opening';
+
 /** Part 1 begins here. The café is not in `build`, because each of its stages is offered after its own lessons. */
 export const FIRST_STEPS: Chapter = {
   id: 'first-steps',
@@ -42,7 +45,7 @@ export const FIRST_STEPS: Chapter = {
     'first-ingress',
     'first-policy',
     'first-chart',
-    'grand-opening',
+    FINALE,
   ],
   build: [],
   common: [],

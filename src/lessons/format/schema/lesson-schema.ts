@@ -137,13 +137,13 @@ export const lessonShape = fields('A lesson', {
       show: list('The panes to show', text('A pane: cluster, shell, trace')),
       ask: optional(question),
       premise: oneOrMore(
-        'What its text assumes, before its own commands and its task. If that is false, Enter gives the expected cluster',
+        'What its text assumes, before its own commands and its task. If time ends that, Enter returns to the start of the step',
         explained(text('A premise or a goal'), 'the name of an entry of premises or goals; write the condition there'),
       ),
       holdClock: optional(flag('The clock stands while the learner reads, because the step is about a timer', false)),
       goals: list('Goals that this step is about', text('A goal')),
       creates: list(
-        'Objects that its commands create and later steps need; a learner who skips it gets a note',
+        'Objects that its commands create and later steps need; verify checks that',
         text('An object or a rollout: deployment/web, deployment/web revision 2'),
       ),
       solution: optional(

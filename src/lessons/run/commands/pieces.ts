@@ -8,8 +8,9 @@ import { solutionAt, stepsBetween, taskFor } from '../../format/lesson/tasks.ts'
 import { enter } from '../../start/prepare.ts';
 import { isSlowly } from '../../texts/slowly.ts';
 import { movesShell, opensEditor, textCommandsAt } from '../script/demonstration.ts';
-import { typeInCopy } from '../try-in-copy.ts';
+import { typeInCopy } from '../script/type-in-copy.ts';
 import { type Requests, requestsIn } from './requests.ts';
+import { writesIn } from './writes.ts';
 
 /** `a && b; c` has three. */
 export interface Piece {
@@ -26,6 +27,7 @@ export interface Piece {
 export interface TriedPiece extends Requests {
   readonly piece: Piece;
   readonly output: string;
+  readonly writes: ReadonlySet<string>;
 }
 
 const PIECE_SECONDS = 30;
@@ -63,8 +65,10 @@ export async function tryPieces(copy: World, lesson: Lesson, due: readonly Piece
     const { inputCount } = copy;
     const { exitCode, output } = await typeInCopy(prepared, text, PIECE_SECONDS);
     // The requests of a piece that has not ended are not all known.
-    if (due.includes(piece) && exitCode !== INTERRUPTED)
-      tried.push({ piece, output, ...requestsIn(copy.kernel.state, copy.inputsSince(inputCount)) });
+    if (!due.includes(piece) || exitCode === INTERRUPTED) continue;
+    const [{ state }, inputs] = [copy.kernel, copy.inputsSince(inputCount)];
+    const writes = writesIn({ lesson, step: piece.step }, state, inputs);
+    tried.push({ piece, output, writes, ...requestsIn(state, inputs) });
   }
   return tried;
 }

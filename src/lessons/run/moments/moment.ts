@@ -25,7 +25,7 @@ export interface Problem {
 export interface Moment extends Pick<Problem, 'task' | 'at' | 'words'> {
   /** As far as is known, the words of the cause are still true. */
   readonly isPresent: boolean;
-  /** The learner has since changed something that the words are about, so they are certain only of the time before. */
+  /** The learner has since changed something, so the words are certain only of the time before. */
   readonly isDated?: boolean;
   readonly repair: Repair | undefined;
 }

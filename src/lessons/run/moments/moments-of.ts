@@ -59,7 +59,7 @@ export function momentsOf(
       words,
       repair,
       isPresent: !repair && !seemsGone && !isInDoubt(problem, candidates, others),
-      isDated: cure === undefined && candidates.filter(isFree).some((each) => mayOutdate(problem, each)),
+      isDated: cure === undefined && earlier.some(({ isScratch }) => !isScratch),
     });
   }
   return problems.flatMap((problem) => moments.get(problem) ?? []);
@@ -74,12 +74,6 @@ function isInDoubt({ isPartlyMet }: Problem, candidates: readonly Candidate[], o
   const mayBeHidden = others.some(({ state }) => state === 'present');
   const hasNoValues = ({ edit, differences }: Candidate) => edit.kind !== 'restart' && differences.length === 0;
   return candidates.some((each) => each.isThere && (mayBeHidden || each.isNamed || hasNoValues(each)));
-}
-
-/** A change at the place of a cause, of a thing or a value that its words name, or one whose effect is unknown. A restart changes nothing. */
-function mayOutdate({ words }: Problem, { edit, isNamed, isThere }: Candidate): boolean {
-  if (edit.kind === 'restart') return false;
-  return isThere || isNamed || edit.kind === 'action' || tokensOf(words?.en).includes(shortName(edit.at));
 }
 
 /** A cause of an incident also seems gone if another wrong value has replaced the wrong one. */

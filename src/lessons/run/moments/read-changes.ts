@@ -117,6 +117,8 @@ function changeOfFile({ files }: Before, state: KernelState, host: string, path:
 /** A renamed file counts as a single change. */
 function joinedToRename(changes: Change[]): Change[] {
   const [from, to] = changes;
+  // A file that is put aside has been removed from the place where it matters.
+  if (from && to?.isScratch && !from.isScratch) return [from];
   if (!from || !to || from.name === to.name || to.before !== undefined || from.isScratch || to.isScratch)
     return changes;
   return [{ ...to, kind: 'rename', id: `${from.id} ${to.id}`, before: from.name, after: to.name }];

@@ -6,10 +6,10 @@ import { hasChangedSince } from '../../goals/last-change.ts';
 import { enter } from '../../start/prepare.ts';
 import { letPass, unseenCopyOf } from '../../start/unseen.ts';
 import { isSlowly } from '../../texts/slowly.ts';
+import { typeInCopy } from '../script/type-in-copy.ts';
 import type { Typed } from '../script/type-line.ts';
 import type { Inventory } from '../short-cuts/inventory.ts';
 import { refusalAmong, shortCutsTaken } from '../short-cuts/notice.ts';
-import { typeInCopy } from '../try-in-copy.ts';
 
 export interface OpenTask extends Work {
   /** The lines that bring a new shell to where the solutions begin. */

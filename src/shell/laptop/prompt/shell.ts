@@ -105,6 +105,8 @@ export interface Shell {
   /** Typed lines, oldest first. */
   history(): readonly string[];
   forgetHistory(): void;
+  /** The commands that give a new shell the variables, functions and aliases of the outermost one. */
+  settings(): string;
   /** Loads what the first command needs. */
   warmUp(): Promise<void>;
 }
@@ -454,6 +456,7 @@ export function createShell(outer: Gateway, options: ShellOptions = {}): Shell {
     },
     outlook: () => last().pod?.terminal.outlook() ?? last().machine.outlook(),
     second: () => second,
+    settings: () => options.shared?.script() ?? terminals[0]!.machine.definitions().join('\n'),
     kubectlFailure: () => memory.kubectlFailure,
     endedCommands: () => memory.ended,
     errors: () => cleanText(errors),

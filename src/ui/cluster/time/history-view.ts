@@ -1,4 +1,6 @@
 /** The history of a cluster as the screens show it, and the moves through it. */
+import type { ClusterMoment } from '../../../lessons/run/rewinds.ts';
+import type { TypedAt } from '../../../lessons/run/timeline/branch.ts';
 
 /** A mark on the timeline: an event worth finding again. */
 export interface MarkView {
@@ -19,12 +21,7 @@ export interface DifferenceView {
 }
 
 /** A shell command and the moment it was typed. */
-export interface TypedCommand {
-  readonly line: string;
-  readonly atUs: number;
-  /** Number of inputs before it. */
-  readonly inputs: number;
-}
+export type TypedCommand = TypedAt;
 
 export interface UndoneCommand {
   readonly line: string;
@@ -74,11 +71,7 @@ export interface HistoryProvider {
 }
 
 /** A moment to which the cluster can be rewound. */
-export interface Moment {
-  readonly atUs: number;
-  /** Number of inputs before it, because several may share one microsecond. */
-  readonly inputs: number;
-}
+export type Moment = ClusterMoment;
 
 /** The notable events that the timeline marks. */
 export type MarkKind = 'command' | 'ended' | 'fault' | 'goal' | 'healed' | 'leader' | 'node' | 'pod' | 'warning';

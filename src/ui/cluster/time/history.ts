@@ -1,6 +1,7 @@
 /** History of a cluster: marks on the timeline, views of past moments, and other branches left by a fork. */
 
 import { isUndoable, watchRewinds } from '../../../lessons/run/rewinds.ts';
+import type { Past } from '../../../lessons/run/timeline/branch.ts';
 import { oneSlice } from '../../../shell/laptop/gateway/run-in-slices.ts';
 import { compareStates } from '../../../sim/cluster/observe/compare.ts';
 import { milestonesOf } from '../../../sim/cluster/observe/milestones.ts';
@@ -18,6 +19,11 @@ interface Branch extends BranchView {
   readonly world: World;
   readonly pastMarks: readonly MarkView[];
   readonly commands: readonly TypedCommand[];
+}
+
+/** A past that was saved has no marks. */
+interface MarkedPast extends Past {
+  readonly marks?: readonly MarkView[];
 }
 
 interface HistoryOptions {
@@ -154,9 +160,19 @@ export class History implements HistoryProvider {
     const other = this.#others[index];
     if (!other) return;
     this.#others = [this.#currentBranch(other.forkedAtUs), ...this.#others.filter((each) => each !== other)];
-    this.#continueIn(other.world);
-    this.#pastMarks = [...other.pastMarks];
-    this.#commands = [...other.commands];
+    this.switchTo(other.world, { commands: other.commands, marks: other.pastMarks });
+  }
+
+  past(): MarkedPast {
+    return { commands: [...this.commands], marks: [...this.#pastMarks] };
+  }
+
+  /** Continues in another world, with the part of this past that it has reached. */
+  switchTo(next: World, { commands, marks = [] }: MarkedPast): void {
+    const { inputCount, now } = next;
+    this.#continueIn(next);
+    this.#pastMarks = marks.filter(({ atUs }) => atUs <= now);
+    this.#commands = commands.filter(({ atUs, inputs }) => atUs <= now && inputs < inputCount);
   }
 
   note(kind: 'goal', what: string): void {

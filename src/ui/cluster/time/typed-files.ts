@@ -1,6 +1,6 @@
 /**
- * `undo` never deletes a text that the learner has written. A new file on the laptop stays where it is. Any other file gets its old text back,
- * and the undone text is kept on the laptop as `NAME.undone-1`.
+ * Neither `undo` nor the end of an experiment deletes a text that the learner has written. A new file on the laptop stays where it is. Any other file gets its old text back,
+ * and the undone text is kept on the laptop as `NAME.undone-1` or `NAME.mine`.
  */
 import { isUndoable, KEPT_BY_UNDO } from '../../../lessons/run/rewinds.ts';
 import { copyPathOf, fileNameOf } from '../../../platform/path.ts';
@@ -65,7 +65,12 @@ function typedFilesIn(inputs: readonly LoggedInput[], { hosts }: KernelState): T
 }
 
 /** Call it after the world was rewound. @param before  its state with the undone inputs */
-export function bringBackTexts(world: World, undone: readonly LoggedInput[], before: KernelState): KeptText[] {
+export function bringBackTexts(
+  world: World,
+  undone: readonly LoggedInput[],
+  before: KernelState,
+  ending: 'mine' | 'undone' = 'undone',
+): KeptText[] {
   const files = typedFilesIn(undone, before);
   // A text may quote a private file, so the record that one was used comes back with it.
   for (const { command, input } of files.length > 0 ? undone : [])
@@ -79,7 +84,9 @@ export function bringBackTexts(world: World, undone: readonly LoggedInput[], bef
     // Beside a node's file, the copy could become a static pod.
     const beside = isOnLaptop ? path : HOME + fileNameOf(path);
     const isCopy = !isOnLaptop || isGiven || old !== undefined;
-    const target = isCopy ? copyPathOf(beside, 'undone', content, (each) => textAt(LAPTOP, each)) : path;
+    const isFirst = ending === 'mine' && (textAt(LAPTOP, `${beside}.mine`) ?? content) === content;
+    const copy = isFirst ? `${beside}.mine` : copyPathOf(beside, ending, content, (each) => textAt(LAPTOP, each));
+    const target = isCopy ? copy : path;
     inject({ type: 'write-file', host: LAPTOP, path: target, content });
     if (mode !== undefined)
       inject({ type: 'set-file-status', host: LAPTOP, path: target, kind: 'file', mode, uid: 0, gid: 0 });

@@ -36,7 +36,7 @@ export function toDoRows(model: TerminalModel, isBrief = false): Row[] {
   const action = actionOf(model);
   const last = lastRows(action, isBrief, model);
   const labels = { ...last, left: last.left ?? placementAdvice(action, model) ?? wayOutOfTry(model) };
-  return [...ruleRows(labels, model), ...taskRows(model, isBrief), ...differenceRows(model), ...last.rows];
+  return [...ruleRows(labels, model), ...taskRows(model, isBrief), ...experimentRows(model), ...last.rows];
 }
 
 /** @returns the rows that the open page needs for its longest command, its question and its goals, whatever their state */
@@ -103,9 +103,10 @@ function taskRows(model: TerminalModel, isBrief: boolean): Row[] {
   ];
 }
 
-function differenceRows(model: TerminalModel): Row[] {
-  const [difference] = remarksOf(model.lesson, 'difference');
-  return difference === undefined ? [] : hanging(`${model.theme.paint('warn', '!')} `, difference, model);
+function experimentRows(model: TerminalModel): Row[] {
+  return remarksOf(model.lesson, 'experiment').flatMap((remark) =>
+    hanging(`${model.theme.paint('accent', '*')} `, remark, model),
+  );
 }
 
 /** While a task offers a command, its first open goal stands on the rule. */

@@ -41,7 +41,6 @@ function commandsOnOffer(model: TerminalModel): WordCommand[] {
   if (projectOf(lesson) && !isDebrief) return projectWordsOf(model);
   const offers: readonly (readonly [WordCommand, boolean])[] = [
     ['hint', policy.offersHelp && lesson.needsHelp !== false && (step === 'task' || (policy.canSkip && !isDebrief))],
-    ['next', step === 'different'],
     ['skip', policy.canSkip && !isDebrief && step !== 'solved'],
     ['study', lesson.explainedBy !== undefined],
     ['more', lesson.hasMore && step !== 'reading'],

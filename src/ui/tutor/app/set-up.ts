@@ -13,6 +13,7 @@ import type { Edit } from '../../../platform/edit.ts';
 import type { Files } from '../../../platform/files.ts';
 import type { OutsideEditor } from '../../../platform/outside-editor.ts';
 import type { TutorPlatform } from '../../../platform/platform.ts';
+import { SharedSettings } from '../../../shell/laptop/prompt/shared-settings.ts';
 import { createShell } from '../../../shell/laptop/prompt/shell.lazy.ts';
 import type { ShellOptions } from '../../../shell/laptop/prompt/shell.ts';
 import { fileList } from '../../../shell/laptop/text/name-list.ts';
@@ -284,9 +285,10 @@ async function lessonProviderOf(
       const before = left?.world ?? (unused?.talk.lesson === lesson.id ? unused.opened?.world : undefined);
       unused = undefined;
       const earlier = left && { history: left.lesson.run.typed, inputsBefore: left.lesson.inputsBefore };
+      const shared = left?.lesson.settings ? new SharedSettings(left.lesson.settings) : undefined;
       const { createRun } = await import('../../../lessons/run/run.ts');
       const prepared = before
-        ? enter(before, { ...shellOptions, ...(await demoOptionsOf(lesson, files)), earlier })
+        ? enter(before, { ...shellOptions, ...(await demoOptionsOf(lesson, files)), earlier, shared })
         : await openCluster(lesson, seed, shellOptions, files);
       return createRun(lesson, prepared, undefined, left?.lesson.run);
     },

@@ -53,8 +53,8 @@ export interface Policy {
   readonly isVisit: boolean;
   /** After a change, the tutor looks for what it has destroyed. */
   readonly findsSetbacks: boolean;
-  /** The tutor compares the cluster with the one that the open step expects. */
-  readonly checksPremises: boolean;
+  /** A change at a step that shows something is an experiment, and each step has its own cluster. */
+  readonly hasTimeline: boolean;
   /** Time stands still until the speaker lets it run. */
   readonly startsPaused: boolean;
   /** Each command builds on those before, so it is due each time that it stands in the text, and again after `undo`. */
@@ -105,7 +105,7 @@ const lesson: Policy = {
   ratesSkills: true,
   isVisit: false,
   findsSetbacks: true,
-  checksPremises: true,
+  hasTimeline: true,
   startsPaused: false,
   chainsCommands: false,
   titlesSlides: false,
@@ -123,6 +123,7 @@ const exercise: Policy = {
   ...lesson,
   mainWords: ['hint', 'solution', 'goal', 'skip', 'study', 'skills', 'quit'],
   isSaved: false,
+  hasTimeline: false,
   recordsProgress: false,
   explainsTerms: false,
   canSkip: true,
@@ -161,7 +162,7 @@ const projectOfManifests: Policy = {
   isSaved: false,
   ratesSkills: false,
   succeedsOnce: true,
-  checksPremises: false,
+  hasTimeline: false,
   guessesPicture: false,
   guardsWhy: false,
   suggestsUndo: false,
@@ -183,7 +184,7 @@ export const DURING_TALK = {
   recordsProgress: false,
   ratesSkills: false,
   findsSetbacks: false,
-  checksPremises: false,
+  hasTimeline: false,
   startsPaused: true,
 } satisfies Partial<Policy>;
 
@@ -199,11 +200,12 @@ export const POLICIES = {
     endsWithOneMessage: true,
   },
   /** A user's own Markdown file or shell script. It has no task, and a step may have neither a heading nor a comment. */
-  demo: { ...lesson, beginnerWords, chainsCommands: true, titlesSlides: true },
+  demo: { ...lesson, beginnerWords, hasTimeline: false, chainsCommands: true, titlesSlides: true },
   /** An incident cannot be undone. */
   incident: {
     ...lesson,
     mainWords: ['goal', 'hint', 'solution', 'map', 'xray', 'timeline', 'lessons', 'quit'],
+    hasTimeline: false,
     suggestsUndo: false,
   },
   sandbox,
@@ -255,6 +257,7 @@ export const POLICIES = {
     ratesSkills: false,
     explainsTerms: false,
     isAfterExam: true,
+    hasTimeline: false,
     guardsWhy: false,
     hasScene: false,
   },

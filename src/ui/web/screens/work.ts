@@ -67,14 +67,14 @@ function changesOf(lesson: LessonView | undefined, title: string): Rich[] {
 }
 
 function taskOf(lesson: LessonView, model: PageModel): Pick<Work, 'goals' | 'question' | 'verdicts'> {
-  const [difference] = remarksOf(lesson, 'difference');
+  const [experiment] = remarksOf(lesson, 'experiment');
   const { isFinished, keep, question, stepAfterRepair } = lesson;
   const success = successOf(model);
   return {
     question: question && stepAfterRepair === undefined ? questionOf(lesson, question, model) : undefined,
     goals: goalsOf(lesson, model),
     verdicts: [
-      ...(difference ? [{ tone: 'remark', text: richOf(difference) } as const] : []),
+      ...(experiment ? [{ tone: 'remark', text: richOf(experiment) } as const] : []),
       ...obstaclesOf(lesson, model).map((reason): Verdict => ({ tone: 'wrong', text: richOf(`✗ ${reason}`) })),
       ...(success ? [{ tone: 'right', text: richOf(`**${success}**\n\n${isFinished ? keep : ''}`) } as const] : []),
     ],
@@ -152,8 +152,6 @@ function mainButton(model: PageModel): Button[] {
   // A follower who taps “Next step” after a vote would leave the speaker.
   if ((step === 'read' || step === 'solved') && model.follower?.isFollowing()) return [];
   if (next?.kind !== 'enter') return [];
-  // The terminal's label also names the other choice, which is to play on.
-  if (step === 'different') return main(words.expectedCluster, { kind: 'enter' });
   // The terminal's label for an answered question names the keys that change the answer.
   const isAnswered = step === 'read' && model.lesson?.question?.isOpen === true;
   return main(isAnswered ? text.prompt.step.read : next.label, { kind: 'enter' });
@@ -190,7 +188,7 @@ function otherButtons(model: PageModel): Button[] {
     (lesson.stepIndex > 0 || lesson.showsMore === true) && 'back',
     needsHelp && 'hint',
     step === 'task' && state.asking !== 'solution' && 'solution',
-    step === 'different' && 'next',
+    lesson.isRepairedInExperiment === true && 'next',
     hasMore && 'more',
   );
 }

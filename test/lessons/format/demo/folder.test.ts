@@ -6,7 +6,7 @@ import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
 import { openDemoFolder } from '../../../../src/host/nodejs/folder/demo-folder.ts';
 import { loadDemo } from '../../../../src/lessons/format/demo/load-demo.ts';
 import { loadLesson } from '../../../../src/lessons/format/load/load.ts';
-import { typeInCopy } from '../../../../src/lessons/run/try-in-copy.ts';
+import { typeInCopy } from '../../../../src/lessons/run/script/type-in-copy.ts';
 import { demoOptionsOf } from '../../../../src/lessons/start/demo-options.ts';
 import { openCluster } from '../../../../src/lessons/start/open-cluster.ts';
 import { enter, type Prepared } from '../../../../src/lessons/start/prepare.ts';

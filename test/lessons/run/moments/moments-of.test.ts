@@ -192,14 +192,14 @@ test.each<[string, Partial<Problem> & { endsAt?: number }, Written[], string]>([
   ['such a change elsewhere', {}, [DB, set('db', 'size', 2, 1)], ''],
   ['an edit, while it is present', { state: 'present' }, [PORT], 'dated'],
   ['an edit of a thing that it names', { state: 'present', ...saying('db is too large') }, [DB], 'dated'],
-  ['an edit of another thing', { state: 'present', ...saying('too large') }, [DB], 'present'],
+  ['an edit of another thing', { state: 'present', ...saying('too large') }, [DB], 'dated'],
   ['an action elsewhere, while it is present', { state: 'present' }, [other('action', 'cloud dns set')], 'dated'],
   ['an edit of a value that it names, while it is present', { state: 'present', ...saying('port 81') }, [PORT], 'gone'],
   ['a deletion at its place, while it is present', { state: 'present' }, [object('web', {})], 'gone'],
-  ['a deletion elsewhere, while it is present', { state: 'present' }, [object('db', {})], 'present'],
+  ['a deletion elsewhere, while it is present', { state: 'present' }, [object('db', {})], 'dated'],
   ['a new file at its place', { at: 'kubelet', state: 'present' }, [{ ...FILE, before: undefined }], 'gone'],
   ['an action at its place', { at: 'kubelet', state: 'present' }, [other('action', 'ip link set')], 'gone'],
-  ['a restart there, while it is present', { at: 'kubelet', state: 'present' }, [other('restart', 'it')], 'present'],
+  ['a restart there, while it is present', { at: 'kubelet', state: 'present' }, [other('restart', 'it')], 'dated'],
   ['an edit that has met one of its goals', { state: 'present', isPartlyMet: true }, [DB], 'gone'],
   ['such a goal that is met without an edit', { state: 'present', isPartlyMet: true }, [], 'present'],
   ['an edit, while it fades', { state: 'fading' }, [PORT], 'gone'],
@@ -215,7 +215,7 @@ test('two causes get an edit each if there are two, and share one otherwise', ()
   expect(outcomes([{ at: 'etcd' }, { at: 'dns', endsAt: 9 }], [cache, DB])).toEqual(['cache: ttl 1 → 2', size]);
   expect(outcomes([{ at: 'etcd' }, {}], [DB, PORT])).toEqual([size, 'web: port 81 → 80']);
   expect(outcomes([{ at: 'etcd' }, { at: 'dns' }], [DB])).toEqual([size, size]);
-  expect(outcomes([{ state: 'present' }, { at: 'etcd', state: 'present' }], [PORT])).toEqual(['gone', 'present']);
+  expect(outcomes([{ state: 'present' }, { at: 'etcd', state: 'present' }], [PORT])).toEqual(['gone', 'dated']);
 });
 
 test.each<[string, string, Written[], string]>([

@@ -138,7 +138,7 @@ test.each([
   ['/etc/d/a', '/etc/d/z', ['rename']],
   ['/etc/d/a', '/etc/a', ['file', 'file']],
   ['/etc/d/a', '/etc/d/b', ['file', 'file']],
-  ['/etc/d/a', '/tmp/z', ['file', 'file']],
+  ['/etc/d/a', '/tmp/z', ['file']],
   ['/root/a', '/etc/z', ['file', 'file']],
 ])('a move from %s to %s is %j', (path, to, kinds) => {
   const changes = changesBy(({ world, writeFile, log }) => {

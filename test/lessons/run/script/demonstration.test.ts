@@ -10,8 +10,8 @@ import {
   shellMovesUpTo,
 } from '../../../../src/lessons/run/script/demonstration.ts';
 import { playLines } from '../../../../src/lessons/run/script/play-step.ts';
+import { typeInCopy } from '../../../../src/lessons/run/script/type-in-copy.ts';
 import { leaveInputFor, runUnattended } from '../../../../src/lessons/run/script/unattended.ts';
-import { typeInCopy } from '../../../../src/lessons/run/try-in-copy.ts';
 import { commandBlock } from '../../../../src/lessons/texts/commands-in.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { plainWorld } from '../../../support/plain-world.ts';

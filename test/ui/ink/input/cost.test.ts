@@ -20,7 +20,11 @@ test('a key is one event, its result another, and the lesson is built only if it
     const views = new Set(view.mock.results.map(({ value }) => value).filter((each) => each !== before));
     return `${send.mock.calls.map(([{ type }]) => type).join(' ')}; views: ${views.size}`;
   };
-  const enterAfterCommands = () => {
+  const enterAfterCommands = async () => {
+    await costOf('ctrl+u');
+    for (const line of tutor.state.lesson?.commands ?? [])
+      await run.cluster.shell().run(line, () => {}, new AbortController().signal);
+    tutor.refresh();
     for (const line of tutor.state.lesson?.commands ?? []) tutor.send({ type: 'command.entered', line });
     tutor.send({ type: 'page.turned', page: tutor.state.reading.pages.length - 1 });
     return costOf('enter');
@@ -31,9 +35,9 @@ test('a key is one event, its result another, and the lesson is built only if it
   expect({
     letter: await costOf('k'),
     backspace: await costOf('backspace'),
+    takeCommand: await costOf('f7'),
     nextStep: await enterAfterCommands(),
     back: await costOf(...'back', 'enter'),
-    takeCommand: await costOf('f7'),
     zoom: await costOf('f4'),
     language: await costOf('f2'),
     map: await costOf('ctrl+u', ...'map', 'enter'),

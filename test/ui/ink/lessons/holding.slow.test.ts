@@ -21,6 +21,10 @@ app.resize(200, 60);
 
 const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 const step = () => app.tutor.state.lesson?.stepIndex ?? 0;
+const pressNext = () => {
+  app.press('f6');
+  return app.settled();
+};
 
 for (const id of sweep(played, (each) => each === 'first-look')) {
   const lesson = lessons.find((each) => each.id === id)!;
@@ -28,7 +32,7 @@ for (const id of sweep(played, (each) => each === 'first-look')) {
     app.tutor.begin(lesson.id);
     await app.settled();
     const task = lesson.steps.findIndex(({ goals }) => goals.length > 0);
-    while (step() < task) app.press('f6');
+    while (step() < task) await pressNext();
     for (const line of lesson.solutions[0] ?? []) await app.run(line);
     const wander = createWanderer(seed);
     for (let press = 0; press < keysPressed && !app.tutor.state.lesson?.isFinished; press++) {
@@ -37,7 +41,7 @@ for (const id of sweep(played, (each) => each === 'first-look')) {
       if (app.tutor.model().overlay === 'pager') app.press('q');
       await pause(50);
     }
-    while (step() < lesson.steps.length - 1) app.press('f6');
+    while (step() < lesson.steps.length - 1) await pressNext();
     await app.sees('✓ Lesson complete');
     expect(app.bug()).toBeUndefined();
   }, 400_000);

@@ -39,7 +39,7 @@ test('in a container Enter offers exit first, and a prediction that was never tr
   await app.run('how do I delete a pod?');
   expect(app.screen()).toContain('kubectl delete pod NAME');
   await app.run('kubectl exec -it web -- sh');
-  while (!app.tutor.state.lesson?.question) app.tutor.give('nextStep');
+  while (!app.tutor.state.lesson?.question) await app.nextStep();
   await app.run('1');
   await app.run('');
   expect(app.screen()).toContain('Enter ▸ exit');
@@ -48,7 +48,7 @@ test('in a container Enter offers exit first, and a prediction that was never tr
   await app.run('');
   await app.run('');
   expect(app.screen()).toContain('Enter ▸ sh crash.sh');
-  app.tutor.give('nextStep');
+  await app.nextStep();
   expect(app.screen()).toMatch(/Your bet gets no mark/);
 }, 60_000);
 
@@ -56,7 +56,7 @@ test('`goal` says what each open goal has found, also where the screen has room 
   const app = await openTutor(1, 'en', { lessonId: 'grand-opening' });
   onTestFinished(app.close);
   await app.sees(/ 1\/\d+ · /);
-  while (app.tutor.state.lesson?.kind !== 'do') app.tutor.give('nextStep');
+  while (app.tutor.state.lesson?.kind !== 'do') await app.nextStep();
   await app.sees(/○ .*:\s/);
   app.resize(80, 60);
   await app.run('goal');

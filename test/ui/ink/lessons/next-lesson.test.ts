@@ -43,8 +43,8 @@ test('the first screen selects the most recent lesson, not the first', async () 
   const provider = open({ version: 1, lessons: { 'press-enter': started, 'first-look': started } });
   expect(next(provider)).toBe('first-look');
   await provider.start('press-enter');
-  // Keys typed meanwhile do not go to the lesson.
-  expect(heard).toEqual(['a key']);
+  // Keys typed meanwhile do not go to the lesson. It begins twice, because it is first played up to its step.
+  expect(heard).toEqual(['a key', 'a key']);
   expect(next(provider)).toBe('press-enter');
   expect(next(open())).toBe('press-enter');
   // Terms are explained until the learner has solved a lesson that uses them.

@@ -19,6 +19,8 @@ test("Enter leads to the stage of a pack's project and back, and a word declines
   const finishFirstLook = async () => {
     await app.sees('1/6 · help');
     await app.run('kubectl scale deployment web --replicas=3');
+    await app.sees('Your experiment meets the goals');
+    await app.run('next');
     await expect.poll(() => app.tutor.state.lesson?.isSolved, { timeout: 60_000 }).toBe(true);
     while (app.tutor.state.step !== 'finished') await app.run('next');
     await app.sees(/Enter ▸ .*, stage 1: Two pods run +skip/);

@@ -82,10 +82,11 @@ test('a lesson is restored with its cluster, goals, answers, hints and shell his
 
   const { run: back } = await open(home);
   expect([back.arrival, back.cluster.clock().atUs]).toEqual(['back', atUs]);
-  expect(back.view('en')).toEqual({ ...before, canHint: true, hintInSeconds: 0 });
+  expect(back.view('en')).toEqual({ ...before, progress: [{ kind: 'ran' }], canHint: true, hintInSeconds: 0 });
   expect(await type(back, 'kubectl get namespace mine')).toContain('Active');
   back.back();
   expect(back.view('en').question).toMatchObject({ chosen: 'wanted', seen: expect.stringContaining('0/0') });
+  back.next();
   expect(back.cluster.undo()?.line).toBe('kubectl scale deployment web --replicas=3');
 });
 

@@ -38,12 +38,13 @@ test("a forgotten tutor leaves the other's cluster and step, says so, and can co
 
   expect(read('lessons/first-look.json')).toContain('from-a');
   expect(JSON.parse(read('progress.json')).lessons['first-look'].step).toBe(1);
-  expect(copies()).toEqual(['first-look.k8sd']);
-  expect(read('sandbox/first-look.k8sd')).toContain('from-b');
+  expect(copies()).toEqual(['first-look-experiment.k8sd', 'first-look.k8sd']);
+  expect(read('sandbox/first-look-experiment.k8sd')).toContain('from-b');
 
   forgotten.tutor.workspaces.leave();
   forgotten.tutor.begin('first-look');
   await forgotten.settled();
+  await forgotten.run('undo');
   await forgotten.run('kubectl get configmaps -o name');
   expect(forgotten.tutor.shell?.terminal.lastOutput).toContain('configmap/from-a');
 }, 60_000);

@@ -7,7 +7,7 @@ async function open(lessonId: string, step = 0, speed = 1) {
   const app = await openTutor(speed, 'en', { lessonId });
   onTestFinished(app.close);
   await app.settled();
-  for (let index = 0; index < step; index++) app.tutor.give('nextStep');
+  for (let index = 0; index < step; index++) await app.nextStep();
   /** The rows between the last rule and the prompt. */
   const pinned = () => {
     const rows = app.screen().split('\n').slice(0, -1);
@@ -78,17 +78,13 @@ test('a fix that leaves the lamp dark keeps the goal open and says why, until it
   await expect.poll(app.pinned, { timeout: 60_000 }).not.toContain('dark');
 });
 
-test(
-  'a repair at the first step is noticed, and Enter skips the questions that it made pointless',
-  VARIATION,
-  async () => {
-    const app = await open('first-look');
-    await app.run('kubectl scale deployment web --replicas=3; sleep 10');
-    await app.sees('you have already fixed it');
-    await app.run('');
-    expect(app.screen()).toContain('4/6 · ');
-  },
-);
+test('a repair at the first step is noticed, and `next` takes it to the last page', VARIATION, async () => {
+  const app = await open('first-look');
+  await app.run('kubectl scale deployment web --replicas=3; sleep 10');
+  await app.sees('Your experiment meets the goals');
+  await app.run('next');
+  await app.sees(/6\/6 · .*Lesson complete/s);
+});
 
 test('the last step shows the cause and how it works, `more` the rest, and `back` returns', async () => {
   const app = await open('quiet-crash', 5);

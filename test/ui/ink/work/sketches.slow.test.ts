@@ -33,7 +33,7 @@ test('a lesson, while the learner reads and while the learner works', async () =
   const app = await open('two-of-eight');
   await app.run('kubectl get deployment cart -n shop');
   expectGolden('work-reading', atBothSizes(app));
-  app.tutor.give('nextStep');
+  await app.nextStep();
   await app.run('kubectl describe deployment cart -n shop');
   expectGolden('work-working', atBothSizes(app));
 });
@@ -59,7 +59,7 @@ test('an incident, from its ticket to a post-mortem, which has one page on a lar
     await checkGoals(app.tutor.run);
     app.tutor.refresh();
   }
-  app.tutor.give('nextStep');
+  await app.nextStep();
   expectGolden('work-post-mortem-results', atBothSizes(app));
   await app.run('');
   expect(app.screen()).toContain('Incident closed');

@@ -107,7 +107,8 @@ test('of two causes, each is mended by its own change, also by another one than 
   expect(notesOf(run)).toEqual(['cause: quota is full', 'cause: exits: unknown flag --policy-config-file']);
   await type(run, 'ssh cp-1 sed -i /policy-config-file/d /etc/kubernetes/manifests/kube-scheduler.yaml');
   await waitFor(run, () => run.state.goals['scheduler']?.met === true);
-  expect(notesOf(run)).toEqual(['cause: quota is full', 'mended: --policy-config-file removed']);
+  expect(notesOf(run)).toEqual(['mended: --policy-config-file removed']);
+  expect(JSON.stringify(sceneAt(run).notes)).toContain('before your change: quota is full');
   await type(run, `kubectl patch quota fair-share -n shop -p '{"spec":{"hard":{"pods":"12"}}}'`);
   await waitFor(run);
   expect(notesOf(run)).toEqual(['mended: pods 5 → 12', 'mended: --policy-config-file removed']);

@@ -68,7 +68,7 @@ test('a step replays its command beside its text and the output, waits for the r
   expect(hop()).toBe(1);
   toLastHop();
   press('enter');
-  expect(app.screen()).toMatch(/hello · committed.*← (\d)\/\1 →.*Enter ▸ next step/s);
+  expect(app.screen()).toMatch(/hello · committed.*← (\d)\/\1 →.*Enter ▸ return to the lesson/s);
 });
 
 test('after the end, the arrows go back and wait there, but move the cursor of a line that has text', () => {
@@ -126,7 +126,7 @@ test.each(['kubectl create configmap second', 'slowly'])(
     toLastHop();
     expect(app.screen()).toContain('Enter ▸ end the replay');
     press('enter');
-    expect([app.tutor.model().step, app.tutor.state.lesson?.stepIndex]).toEqual(['read', 0]);
+    expect([app.tutor.model().step, app.tutor.state.lesson?.stepIndex]).toEqual(['experiment', 0]);
   },
 );
 

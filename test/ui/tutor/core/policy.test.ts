@@ -37,7 +37,7 @@ test.each<[Flag, Mode[]]>([
   ['isPictureFirst', ['opener']],
   ['chainsCommands', ['demo']],
   ['findsSetbacks', allBut('talk')],
-  ['checksPremises', allBut('project', 'projectOfManifests', 'talk')],
+  ['hasTimeline', ['lesson', 'opener', 'sandbox', 'textPage', 'exam', 'browsing']],
   ['ratesSkills', allBut('project', 'projectOfManifests', 'talk', 'review')],
   ['guardsWhy', allBut('project', 'projectOfManifests', 'review')],
   ['guessesPicture', allBut('project', 'projectOfManifests')],

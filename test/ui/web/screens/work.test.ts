@@ -45,9 +45,9 @@ test('an exercise says why its scene is empty, until it is solved', () => {
   expect(figure(true)).toEqual([]);
 });
 
-test('where the cluster is not as a step expects, the main button names only what it does', () => {
-  const { buttons } = workOf({ ...modelOf(remarked('difference', 'It differs.')), step: 'different' }, 'lesson');
-  expect(buttons.at(-1)).toMatchObject({ label: 'Get the expected cluster', action: { kind: 'enter' } });
+test('in an experiment, the main button returns to the lesson', () => {
+  const { buttons } = workOf({ ...modelOf(remarked('experiment', 'Yours.')), step: 'experiment' }, 'lesson');
+  expect(buttons.at(-1)).toMatchObject({ label: 'Return to the lesson', action: { kind: 'enter' } });
 });
 
 test.each([

@@ -30,15 +30,6 @@ const state = fields({
   isMirrorDeleted: optional(flag),
   weak: optional(texts),
   overtaken: optional(texts),
-  standings: optional(
-    mapOf(
-      fields({
-        difference: optional(fields({ kind: oneOf('ahead', 'premise'), name: optional(text) })),
-        isBegun: optional(flag),
-        isLate: optional(flag),
-      }),
-    ),
-  ),
   cause: optional(text),
   goals: mapOf(
     fields({
@@ -93,6 +84,9 @@ const moments = fields({
   ends: mapOf(fields({ inputs: count, atUs: time })),
 });
 
+const moment = fields({ atUs: time, inputs: count });
+const donePiece = fields({ step: count, isOfSolution: flag, piece: count, atUs: time, inputs: count });
+
 export const lesson = fields({
   seed: count,
   describedAs: text,
@@ -105,10 +99,15 @@ export const lesson = fields({
     typed: texts,
     activity: optional(activity),
     moments: optional(moments),
+    timeline: optional(fields({ start: moment, ends: mapOf(moment) })),
+    done: optional(listOf(donePiece)),
     witness,
     incident: optional(incident),
     isUnproved: optional(flag),
   }),
   commands: typedCommands,
   solvedAt: optional(text),
+  settings: optional(text),
+  // Its session is checked when it is opened.
+  experiment: optional(fields({ session: fields({}), commands: typedCommands, afterUs: time, isOpen: flag })),
 });

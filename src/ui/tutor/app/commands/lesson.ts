@@ -54,13 +54,12 @@ export function workCommands(tutor: AppChannel, parts: WorkParts) {
       else tutor.say(options.length > 0 ? text.lesson.chooseFrom(options.length) : text.lesson.noQuestion);
     },
     restartLesson: () => workspaces.restart(),
-    takeExpectedCluster: () => workspaces.takeExpectedCluster(),
     undo() {
       const project = parts.project();
       shell()?.interrupt();
+      if (workspaces.open?.run?.timeline.bringBackExperiment()) return;
       project?.keep();
       const command = tutor.cluster.undo('asBefore', !project);
-      if (!command && workspaces.returnToOwnCluster()) return;
       if (!command) return tutor.say(tutor.model().text.learning.nothingToUndo);
       // A late remark would be about a cluster that no longer exists.
       parts.coach()?.watchers.dropWork();

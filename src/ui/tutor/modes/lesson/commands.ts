@@ -11,6 +11,7 @@ import type { LessonEvent } from './lesson.machine.ts';
 import { changesNote, solutionNote } from './notes/notes.ts';
 import type { LessonRun } from './open/open-lesson.ts';
 import { commandOnOffer, type LessonModel } from './step.ts';
+import { goOnVerified, returnToLesson } from './timeline-commands.ts';
 import { learningWords } from './words/learning-words.ts';
 import { lessonWords } from './words/lesson-words.ts';
 
@@ -36,6 +37,8 @@ export function lessonCommands(tutor: LessonChannel, parts: Parts) {
     const { stepIndex = 0 } = tutor.state.lesson ?? {};
     if (!run || step === undefined) return;
     run.cluster.slowly?.stop();
+    // Another step may have another cluster.
+    if (run.timeline.isOpen && (step < stepIndex || run.timeline.isAway)) parts.shell()?.interrupt();
     for (let index = stepIndex; index < step; index++) run.next();
     for (let index = stepIndex; index > step; index--) run.back();
     if (run.isFinished) void run.cluster.shell().second?.()?.endAll();
@@ -51,7 +54,15 @@ export function lessonCommands(tutor: LessonChannel, parts: Parts) {
   };
 
   return {
-    nextStep: () => stepBy(1),
+    nextStep() {
+      const run = parts.run();
+      if (run) goOnVerified(tutor, run, parts.shell(), () => parts.run() === run && stepBy(1));
+    },
+    returnToLesson() {
+      const run = parts.run();
+      if (run) returnToLesson(tutor, run, parts.shell());
+    },
+    keepRepair: () => parts.run()?.keepRepair(),
     previousStep: () => stepBy(-1),
     skipRepaired: () => goTo(tutor.state.lesson?.stepAfterRepair),
     goToTask: () => goTo(tutor.state.lesson?.taskStep),

@@ -1,5 +1,4 @@
 /** What the words of a lesson do at the current step: turn pages, answer, get help. */
-import { hasRemark } from '../../../../lessons/run/step-remarks.ts';
 import type { CommandId } from '../../../words/command-id.ts';
 import { ask, type CommonOutcome, effect, type GivenCommand, say } from '../../core/outcomes.ts';
 import type { LessonEvent } from './lesson.machine.ts';
@@ -98,6 +97,7 @@ function restart(now: Situation): Outcome[] {
 }
 
 function next(lesson: LessonView, now: Situation, command: CommandId = 'next'): Outcome[] {
+  if (lesson.isRepairedInExperiment) return [effect('keepRepair')];
   if (!isLastPage(now.state)) return [turnPage(now.state.reading.page + 1)];
   if (now.policy.isAfterExam) return [effect('endReview')];
   if (lesson.isFinished) return [effect(command === 'skip' ? 'skipToLesson' : 'nextLesson')];
@@ -117,9 +117,6 @@ function back({ showsMore, stepIndex }: LessonView, now: Situation): Outcome[] {
 /** @returns the question to ask before skipping something on this step; empty when nothing is skipped */
 function skipQuestion(lesson: LessonView, { how, state }: Situation): string {
   const [questions, shown] = [learningWords[state.language].ask, shownAs(how)];
-  // The screen has offered to go on in a cluster that differs.
-  if (hasRemark(lesson, 'difference')) return '';
-  if (lesson.missing.length > 0) return questions.skipCommands(lesson.missing.join(', '), shown);
   if (isUnanswered(lesson)) return questions.skipQuestion(shown);
   // A goal that is on its way is also checked on the next step.
   return hasOpenTask(lesson) && !needsOnlyTime(lesson) ? questions.skipTask(shown) : '';

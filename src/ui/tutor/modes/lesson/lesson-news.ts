@@ -1,6 +1,6 @@
 /** Compares two views of a lesson: which events lie between them, and where the learner reads on. */
 import type { CommandProgress } from '../../../../lessons/run/line-work.ts';
-import { remarksOf } from '../../../../lessons/run/step-remarks.ts';
+import { hasRemark } from '../../../../lessons/run/step-remarks.ts';
 import { isSlowly } from '../../../../lessons/texts/slowly.ts';
 import {
   type AtStep,
@@ -18,8 +18,8 @@ type GoalNews = 'goals.expected' | 'goals.met' | 'goals.reopened' | 'lesson.fini
 export type LessonNews =
   | GoalNews
   | 'answer.chosen'
-  /** The cluster has begun or ceased to differ from the one that the step expects. */
-  | 'difference.changed'
+  /** An experiment has begun or ended. */
+  | 'experiment.changed'
   | 'lesson.closed'
   /** The learner solved the lesson before reaching its task. */
   | 'lesson.repaired'
@@ -49,14 +49,13 @@ export function newsBetween({ lesson: before, reading }: AtStep, { lesson, pages
     (isUnanswered(lesson) && !isUnanswered(before)) ||
     (before.stepAfterRepair !== undefined && lesson.stepAfterRepair === undefined);
   const isGoalNews = goalNewsOf(lesson) !== goalNewsOf(before);
-  const [[differedBefore], [difference]] = [remarksOf(before, 'difference'), remarksOf(lesson, 'difference')];
+  const isExperiment = hasRemark(lesson, 'experiment');
   const happened: readonly (readonly [LessonNews, boolean])[] = [
     ['answer.chosen', isUnanswered(before) && !isUnanswered(lesson)],
     [goalNewsOf(lesson), isGoalNews],
     ['solution.shown', lesson.solution.length > before.solution.length],
     ['step.rewritten', isRewritten],
-    // `waiting` leads straight to `solved`, also if the difference has stood all along.
-    ['difference.changed', differedBefore !== difference || (isGoalNews && difference !== undefined)],
+    ['experiment.changed', isExperiment !== hasRemark(before, 'experiment') || (isExperiment && isGoalNews)],
     ['lesson.repaired', before.stepAfterRepair === undefined && lesson.stepAfterRepair !== undefined],
   ];
   return happened.flatMap(([news, isSo]) => (isSo ? [news] : []));

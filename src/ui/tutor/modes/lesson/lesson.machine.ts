@@ -46,9 +46,9 @@ export type LessonEffect =
   | 'nextLesson'
   | 'nextStep'
   | 'restartLesson'
+  | 'returnToLesson'
   | 'skipRepaired'
   | 'takeCommand'
-  | 'takeExpectedCluster'
   | 'try';
 
 const request = requestEffect<LessonEffect>;
@@ -62,7 +62,7 @@ const lesson = setup({
       isLastPage(context) &&
       needsOnlyTime(context.lesson) &&
       !(context.lesson?.solution.length && dueCommand(context) !== undefined),
-    isDifferent: ({ context }) => hasRemark(context.lesson, 'difference'),
+    isExperiment: ({ context }) => hasRemark(context.lesson, 'experiment'),
     hasDueCommand: ({ context }) =>
       dueCommand(context) !== undefined &&
       context.lesson?.kind !== 'debrief' &&
@@ -100,7 +100,7 @@ const lesson = setup({
     ),
     markCommandRun: assign(({ context, event }) => {
       assertEvent(event, 'command.entered');
-      const index = commandRunBy(context, event.line);
+      const index = hasRemark(context.lesson, 'experiment') ? undefined : commandRunBy(context, event.line);
       return produce(context, ({ reading }) => {
         if (index !== undefined) reading.ran.push(index);
         reading.offered = undefined;
@@ -113,7 +113,7 @@ const lesson = setup({
       });
     }),
     putCommandInPrompt: sendParent(request('takeCommand')),
-    takeExpectedCluster: sendParent(request('takeExpectedCluster')),
+    returnToLesson: sendParent(request('returnToLesson')),
     startTry: sendParent(request('try')),
     fastForward: sendParent(request('fastForward')),
     openNextStep: sendParent(request('nextStep')),
@@ -133,7 +133,7 @@ const step = lesson.createStateConfig({
   on: {
     'step.opened': '.looking',
     'step.rewritten': '.looking',
-    'difference.changed': '.looking',
+    'experiment.changed': '.looking',
     'solution.shown': '.looking',
     'goals.expected': '.looking',
     'goals.met': '.looking',
@@ -149,9 +149,9 @@ const step = lesson.createStateConfig({
     looking: {
       description: 'Chooses the first thing that is left to do on this page.',
       always: [
+        { guard: 'isExperiment', target: 'experiment' },
         { guard: 'isRepairedEarly', target: 'repairedEarly' },
         { guard: 'needsOnlyTime', target: 'waiting' },
-        { guard: 'isDifferent', target: 'different' },
         { guard: 'hasDueCommand', target: 'command' },
         { guard: 'hasMorePages', target: 'reading' },
         { guard: 'isUnanswered', target: 'question' },
@@ -162,10 +162,9 @@ const step = lesson.createStateConfig({
         { target: 'read' },
       ],
     },
-    different: {
-      description:
-        'The cluster is not as the step expects. Enter gives the expected one, and `undo` brings the other back.',
-      on: { 'enter.pressed': { actions: 'takeExpectedCluster' } },
+    experiment: {
+      description: 'The learner has changed the cluster of a step that shows something. Enter returns to the lesson.',
+      on: { 'enter.pressed': { actions: 'returnToLesson' } },
     },
     command: {
       description: 'A command of this page has not run. Enter puts it into the prompt.',

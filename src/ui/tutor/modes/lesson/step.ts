@@ -33,7 +33,7 @@ export const NO_LESSON: AtStep = { lesson: undefined, reading: { pages: [0], pag
 /** The states of the lesson's machine that say what Enter does. */
 export type StepState =
   | 'command'
-  | 'different'
+  | 'experiment'
   | 'finished'
   | 'question'
   | 'read'
@@ -83,8 +83,7 @@ export function dueCommand(state: AtStep): number | undefined {
   const [first, end] = [pages[page - 1] ?? 0, isLastPage(state) ? commands.length : (pages[page] ?? 0)];
   // The commands of a solution stand on no page.
   const from = state.lesson?.solution.length ? 0 : first;
-  const isDone = (at: number) => ran.includes(at) || state.lesson?.progress?.[at]?.kind === 'needless';
-  const index = commands.findIndex((_, at) => at >= from && at < end && !isDone(at));
+  const index = commands.findIndex((_, at) => at >= from && at < end && !ran.includes(at));
   return index < 0 ? undefined : index;
 }
 

@@ -83,7 +83,7 @@ export function successOf({ lesson, policy, state, step }: LessonModel): string 
   const words = lessonWords[state.language];
   const { isFinished, isSolved, result, wording = {} } = lesson ?? {};
   // The end of an exercise says itself how it counted.
-  if (wording.hidesSuccess || (isFinished && policy.canSkip)) return undefined;
+  if (wording.hidesSuccess || step === 'experiment' || (isFinished && policy.canSkip)) return undefined;
   if (isFinished && wording.complete) return `✓ ${wording.complete}`;
   if (isFinished && policy.isAfterExam) return `✓ ${words.solved}`;
   if (isFinished && isSolved) return `✓ ${result ? words.incidentClosed : words.complete}`;

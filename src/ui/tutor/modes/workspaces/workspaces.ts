@@ -17,7 +17,6 @@ import { onCallWords } from '../incident/words.ts';
 import { aboutArrival } from '../lesson/open/arrival.ts';
 import type { LessonRun } from '../lesson/open/open-lesson.ts';
 import type { LessonView } from '../lesson/view/step-view.ts';
-import { learningWords } from '../lesson/words/learning-words.ts';
 import { lessonWords } from '../lesson/words/lesson-words.ts';
 import { reviewWords } from '../lesson/words/review-words.ts';
 import { isSeries } from '../practice/ids.ts';
@@ -189,16 +188,6 @@ export class Workspaces {
     );
   }
 
-  /** Gives the learner the cluster that the open step expects. */
-  takeExpectedCluster(): void {
-    if (!this.#tutor.model().isLoading) this.#exchangeCluster((run) => run.takeExpectedCluster(), 'taken');
-  }
-
-  /** @returns false if the learner has not left a cluster of their own in this lesson */
-  returnToOwnCluster(): boolean {
-    return this.#tutor.model().isLoading || this.#exchangeCluster((run) => run.returnToOwnCluster(), 'returned');
-  }
-
   leave(): void {
     const tutor = this.#tutor;
     const left = { lesson: tutor.state.lesson, series: this.#open?.page?.series };
@@ -238,21 +227,6 @@ export class Workspaces {
     if (!run || !isWanted()) return;
     this.#enter({ ...this.#withShell(run.cluster), run });
     this.#tutor.say(reviewWords[this.#language][request.isBegun ? 'asLeft' : 'asItStarts']);
-  }
-
-  #exchangeCluster(exchange: (run: LessonRun) => Promise<void> | undefined, news: 'returned' | 'taken'): boolean {
-    const tutor = this.#tutor;
-    const run = this.#open?.run;
-    const exchanging = run && exchange(run);
-    if (!exchanging) return false;
-    this.#interrupt();
-    const entering = exchanging.then(() => {
-      if (this.#open?.run !== run) return;
-      this.#enterLesson(run);
-      tutor.say(learningWords[this.#language].difference[news]);
-    });
-    void tutor.load(entering);
-    return true;
   }
 
   #compareMark(sharedMark: string | undefined): void {

@@ -40,9 +40,12 @@ export class ShellPast implements Past {
   /** Call it after each line. A file that differs from the cluster only because the cluster has changed is not unapplied. */
   compareFiles(cluster: ClusterFacts): void {
     const files = manifestsOn(cluster);
+    // The end of an experiment gives a file its old text back between two lines.
+    const isRestored = (path: string) =>
+      [this.#beforeLine, this.givenFiles].every((old) => old.get(path) === files.get(path));
     const changed = [...files.keys()].filter((path) => files.get(path) !== this.#files.get(path));
     const edited = [...this.unapplied.filter((path) => !changed.includes(path)), ...changed];
-    this.unapplied = edited.filter((path) => awaitsApply(files.get(path) ?? '', cluster));
+    this.unapplied = edited.filter((path) => !isRestored(path) && awaitsApply(files.get(path) ?? '', cluster));
     this.isReminderDue ||= changed.length > 0;
     this.#files = files;
   }

@@ -5,12 +5,12 @@ import { hashOfSteps } from '../../../../lessons/run/script/hash-of-steps.ts';
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import { hashText } from '../../../../sim/kernel/hash.ts';
 import { SavePace, saveAgainMs, saveEveryMs } from './save-pace.ts';
-import type { LessonFile, SavedLesson } from './saved-lesson.ts';
+import type { Experiment, LessonFile, SavedLesson } from './saved-lesson.ts';
 
 /** When, and in which cluster, the learner started. */
 type Beginning = Pick<SavedLesson, 'beganAtUs' | 'describedAs' | 'inputsBefore'>;
 
-type Rest = Pick<SavedLesson, 'commands' | 'seed' | 'solvedAt'>;
+type Rest = Pick<SavedLesson, 'seed' | 'solvedAt'>;
 
 export class ClusterSaver {
   /** Why the last save has failed. */
@@ -25,13 +25,13 @@ export class ClusterSaver {
 
   /** @param left  the saved lesson that this run continues */
   constructor(file: LessonFile | undefined, run: LessonPlay, left: SavedLesson | undefined) {
-    const { world } = run.prepared;
+    const { ownWorld, shown } = run.timeline;
     this.#file = file;
     this.#run = run;
     this.#beginning = beginningOf(run, left);
     // Until the learner does something, the lesson can be opened again as it is now.
-    this.#lastSave = { work: this.#work(), inputs: world.inputCount };
-    file?.begin(world, run.state);
+    this.#lastSave = { work: this.#work(), inputs: shown.inputCount };
+    file?.begin(ownWorld, run.state, experimentOf(run));
   }
 
   /** Whether another tutor has saved its own work on this lesson. */
@@ -47,23 +47,21 @@ export class ClusterSaver {
   isDue(): boolean {
     const { inputs, work } = this.#lastSave;
     const sinceMs = this.#pace.sinceSaveMs;
-    const isOld = sinceMs > saveEveryMs && this.#run.prepared.world.inputCount !== inputs;
+    const isOld = sinceMs > saveEveryMs && this.#run.timeline.shown.inputCount !== inputs;
     const isOwed = this.problem !== undefined && sinceMs > saveAgainMs;
     return this.#pace.allowsSave && (isOld || isOwed || this.#work() !== work);
   }
 
-  /** @returns what `save` would write beside the cluster */
-  lessonOf({ commands, seed, solvedAt }: Rest): SavedLesson {
-    const stepsAs = hashOfSteps(this.#run.lesson);
-    return { ...this.#beginning, stepsAs, seed, run: this.#run.keep(), commands, solvedAt };
-  }
-
-  save(rest: Rest): void {
-    const file = this.#file;
+  /** @param commands  those in the history of the lesson's own cluster */
+  save({ seed, solvedAt }: Rest, commands: SavedLesson['commands']): void {
+    const [file, play] = [this.#file, this.#run];
     if (!file) return;
-    const { world } = this.#run.prepared;
-    this.problem = this.#pace.measure(() => file.save(world, this.lessonOf(rest)));
-    this.#lastSave = { work: this.#work(), inputs: world.inputCount };
+    this.problem = this.#pace.measure(() => {
+      const [run, stepsAs, settings] = [play.keep(), hashOfSteps(play.lesson), play.prepared.shell.settings()];
+      const lesson = { ...this.#beginning, stepsAs, seed, run, commands, solvedAt, settings };
+      return file.save(play.timeline.ownWorld, lesson, experimentOf(play));
+    });
+    this.#lastSave = { work: this.#work(), inputs: play.timeline.shown.inputCount };
   }
 
   remove(): void {
@@ -80,8 +78,13 @@ export class ClusterSaver {
   /** @returns a text that changes with every action of the learner in the lesson or its shell */
   #work(): string {
     const { goals: _, ...state } = this.#run.state;
-    return JSON.stringify([state, this.#commandsEnded]);
+    return JSON.stringify([state, this.#commandsEnded, this.#run.timeline.turn]);
   }
+}
+
+function experimentOf({ timeline }: LessonPlay): Experiment | undefined {
+  const last = timeline.lastExperiment;
+  return last && { ...last, isOpen: last.world === timeline.shown };
 }
 
 function beginningOf({ lesson, prepared: { world } }: LessonPlay, left: SavedLesson | undefined): Beginning {

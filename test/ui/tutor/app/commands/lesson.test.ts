@@ -8,13 +8,13 @@ const { learning } = text;
 
 const base = (spy: Spy): Parts => ({
   state: { lesson: fakeLesson },
-  run: { ...spies(spy, 'next'), cluster: {}, view: () => fakeLesson },
+  run: { ...spies(spy, 'next'), cluster: {}, timeline: {}, prepareNext: () => undefined, view: () => fakeLesson },
   shell: {
     ...spies(spy, 'interrupt takeBack'),
     tell: (note: { markdown: string }) => spy('tell')(note.markdown),
   },
   cluster: { undo: () => undefined },
-  workspaces: { ...spies(spy, 'leave'), returnToOwnCluster: () => false },
+  workspaces: { ...spies(spy, 'leave') },
   lessonList: { after: () => ({ id: 'after' }) },
 });
 
@@ -33,14 +33,13 @@ test.each<Row>([
   ['takeChoice - 1', {}, [`say ${text.lesson.noQuestion}`]],
   ['tellPause - Paused.', {}, ['takeBack pause', 'tell Paused.']],
   ['undo', {}, ['interrupt', `say ${learning.nothingToUndo}`]],
-  ['undo', { workspaces: { returnToOwnCluster: () => true } }, ['interrupt']],
+  ['undo', { workspaces: { open: { run: { timeline: { bringBackExperiment: () => true } } } } }, ['interrupt']],
 ])('%s acts on the lesson (%#)', async (line, parts, calls) => {
   expect(await callsOf(line, base, parts)).toEqual(calls);
 });
 
 const undoing = (line: string, ...changes: object[]) => ({
   cluster: { undo: (clock: string) => clock === 'asBefore' && { line, changes, kept: [] } },
-  workspaces: { returnToOwnCluster: () => true },
 });
 const removed = (subject: string, kind = 'object') => ({ kind, subject, change: 'removed', fields: [] });
 const project = { keep: () => {}, undoFiles: ready };

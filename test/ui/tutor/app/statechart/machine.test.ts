@@ -77,7 +77,7 @@ describe('in a lesson', () => {
     waiting: [holding, ['fastForward']],
     solved: [{ ...fakeLesson, isStepDone: true }, ['goOn']],
     read: [text, ['nextStep']],
-    different: [{ ...fakeQuestion, ...remarked('difference', 'It differs.') }, ['takeExpectedCluster']],
+    experiment: [{ ...fakeQuestion, ...remarked('experiment', 'Yours.') }, ['returnToLesson']],
     repairedEarly: [{ ...fakeQuestion, stepAfterRepair: 3 }, ['skipRepaired']],
     skippedTask: [{ ...fakeLesson, kind: 'debrief' }, ['goToTask']],
     finished: [{ ...fakeLesson, kind: 'debrief', isFinished: true }, ['nextLesson']],

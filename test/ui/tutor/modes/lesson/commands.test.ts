@@ -13,6 +13,8 @@ const base = (spy: Spy): Parts => ({
   run: {
     ...spies(spy, 'next back skip answer hint peek showMore noteView'),
     cluster: {},
+    timeline: {},
+    prepareNext: () => undefined,
     prepareHint: () => undefined,
     prepareSolution: () => undefined,
     view: () => ({ ...fakeLesson, solution: ['fix'] }),

@@ -7,7 +7,6 @@ import { fakeQuestion } from '../../../ink/fake-cluster.ts';
 import { asked, effect, type Given, said, situationOf } from '../../given-command.ts';
 import { text as en } from '../../stub-tutor.ts';
 import { inProject } from './in-mode.ts';
-import { remarked } from './remarks.ts';
 
 type Row = readonly [keyof typeof lessonDecisions, string, Given, object | object[]];
 
@@ -30,8 +29,7 @@ describe('in a lesson,', () => table(lessonDecisions, [
   ['next', 'asks before it skips a task', {}, asked('next', ask.skipTask('it'))],
   ['next', 'skips the task when it is repeated', { isConfirmed: true }, effect('nextStep')],
   ['next', 'does not ask if the goal needs only time', { lesson: { goals: [{ state: 'holding' }] } }, effect('nextStep')],
-  ['next', 'does not ask in a cluster that differs', { lesson: remarked('difference', 'other') }, effect('nextStep')],
-  ['next', 'asks before it skips commands', { how: 'f9', lesson: { missing: ['a', 'b'] } }, asked('next', ask.skipCommands('a, b', 'F9'))],
+  ['next', 'keeps an experiment that meets the goals', { lesson: { isRepairedInExperiment: true } }, effect('keepRepair')],
   ['next', 'asks before it skips a question', { lesson: fakeQuestion }, asked('next', ask.skipQuestion('it'))],
   ['next', 'stays at the end of an unfinished lesson', { lesson: { kind: 'debrief' } }, said(en.lesson.lastStep)],
   ['next', 'leaves a finished lesson', { lesson: { isFinished: true } }, effect('nextLesson')],

@@ -188,12 +188,12 @@ test("the end leads to the documentation of the lesson's main skill", () => {
   ]);
 });
 
-test('the end counts skipped questions but no unmarked one and no prediction, and names the route except after a demo', () => {
+test('the end counts no skipped question, no unmarked one and no prediction, and names the route except after a demo', () => {
   const guess = { id: 'guess', ask: { evidence: [] } };
   const steps = [{}, guess, ...[...'abcd'].map((id) => ({ id, ask: { evidence: ['0/0'] } }))];
   const answers = { a: { isRight: true }, b: { isRight: false }, c: {}, guess: { isRight: false } };
   expect(ending({ answers }, { steps: [guess] })).toBe('');
-  expect(ending({ answers }, { steps })).toBe('**This time.** Right diagnoses: 1\u00a0of\u00a03.');
+  expect(ending({ answers }, { steps })).toBe('**This time.** Right diagnoses: 1\u00a0of\u00a02.');
   const own = [solved('tiny', { track: 'mine' })];
   expect([ending({}, {}, own), ending({}, { demo: {} }, own)]).toEqual([
     '**This time.** **mine 1\u00a0of\u00a01.**',

@@ -5,10 +5,10 @@ import { remarksOf, type StepRemark } from '../../../../../src/lessons/run/step-
 export const remarked = (kind: StepRemark['kind'], markdown: string) => ({ remarks: [{ kind, markdown }] });
 
 export function byKind<View extends { readonly remarks: readonly StepRemark[] }>(view: View) {
-  const [[shortCut], [setback], [difference]] = [
+  const [[shortCut], [setback], [experiment]] = [
     remarksOf(view, 'shortCut'),
     remarksOf(view, 'setback'),
-    remarksOf(view, 'difference'),
+    remarksOf(view, 'experiment'),
   ];
-  return { ...view, asides: remarksOf(view, 'aside'), shortCut, setback, difference };
+  return { ...view, asides: remarksOf(view, 'aside'), shortCut, setback, experiment };
 }

@@ -47,7 +47,7 @@ test.each<[string, Parameters<typeof modelOf>[0], object | undefined]>([
     { step: 'waiting', state: reading({ offered: 0 }) },
     enter(words.step.waiting),
   ],
-  ['a typed line', { step: 'different', ...typing('ls') }, enter(words.step.different)],
+  ['a typed line', { step: 'experiment', ...typing('ls') }, enter(words.step.experiment)],
   ['a first page', { step: 'reading', state: reading({ pages: [0, 0] }) }, enter(words.readOn(1, 2))],
   ['a question', { step: 'question', lesson: fakeQuestion }, advice(words.answer(3))],
   ['a task', { step: 'task' }, advice(words.yourTurn)],

@@ -101,6 +101,7 @@ test('an incident begins in its own way, is recorded as one, and may be refused'
   });
   const run = await provider.start(lesson.id);
   expect([run?.isRefused?.(), provider.nextIncident?.()]).toEqual([true, lesson.id]);
+  run?.next();
   await run?.cluster.shell().run('touch done', () => {}, new AbortController().signal);
   await checkGoals(run);
   expect(tutor.attempts()).toMatchObject([{ id: lesson.id, kind: 'incident' }]);

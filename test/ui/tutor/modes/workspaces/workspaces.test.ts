@@ -22,7 +22,6 @@ function start(more: object = {}, runs: object = {}) {
     arrivalNotes: {},
     isContinuedElsewhere: () => false,
     isRefused: () => false,
-    returnToOwnCluster: () => undefined,
     cluster: toyCluster(),
     view: () => ({ ...inMode('lesson'), catalogueMark: 'ours' }),
     restart: async () => {},
@@ -151,21 +150,10 @@ test('a tutor with only one lesson stays in it', async () => {
 });
 
 test('nothing opens or restarts while a lesson loads', async () => {
-  const exchange = async () => {};
-  const { after, begin, model, workspaces } = start(
-    {},
-    { takeExpectedCluster: exchange, returnToOwnCluster: exchange },
-  );
+  const { after, begin, model, workspaces } = start();
   await begin('one');
   model.isLoading = true;
-  expect(
-    await after(() => [
-      workspaces.begin('two'),
-      workspaces.restart(),
-      workspaces.takeExpectedCluster(),
-      workspaces.returnToOwnCluster(),
-    ]),
-  ).toEqual([]);
+  expect(await after(() => [workspaces.begin('two'), workspaces.restart()])).toEqual([]);
 });
 
 test.each<[string, Partial<Record<'run' | 'model' | 'state', object>>, string[]]>([
@@ -180,17 +168,6 @@ test.each<[string, Partial<Record<'run' | 'model' | 'state', object>>, string[]]
   Object.assign(model, given.model);
   Object.assign(state, given.state);
   expect(await after(() => workspaces.restart())).toEqual(calls);
-});
-
-test('the cluster is exchanged if the lesson has another, unless the learner has left meanwhile', async () => {
-  const { after, begin, workspaces } = start({}, { takeExpectedCluster: async () => {} });
-  await begin('one');
-  expect(workspaces.returnToOwnCluster()).toBe(false);
-  expect(await after(() => workspaces.takeExpectedCluster())).toEqual(['lesson', text.learning.difference.taken]);
-  Object.assign(workspaces.open?.run ?? {}, { returnToOwnCluster: async () => {} });
-  expect(
-    await after(() => [expect(workspaces.returnToOwnCluster()).toBe(true), workspaces.restart(), workspaces.leave()]),
-  ).toEqual(['left']);
 });
 
 test.each<[string, Partial<Record<'model' | 'terminal' | 'options' | 'run', object>>, string[]]>([

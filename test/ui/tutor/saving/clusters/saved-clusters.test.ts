@@ -162,16 +162,18 @@ test.each<[string, number, boolean]>([
 ])('after a save of 10 ms and a new %s, a save is due %i ms later: %s', (change, laterMs, isDue) => {
   vi.useFakeTimers({ toFake: ['performance'] });
   onTestFinished(() => void vi.useRealTimers());
+  const world = { now: 5, inputCount: 2 };
   const played = {
     lesson: { world: {}, steps: [] },
     state: { stepIndex: 0, goals: {} },
-    prepared: { world: { now: 5, inputCount: 2 } },
+    prepared: { world, shell: { settings: () => '' } },
+    timeline: { shown: world },
     keep: () => run,
   };
   const save = () => vi.advanceTimersByTime(10) && (change === 'failure' ? {} : undefined);
   const saver = new ClusterSaver({ begin: () => {}, save } as never, played as never, undefined);
   vi.advanceTimersByTime(1_000);
-  saver.save(lesson);
+  saver.save(lesson, []);
   if (change === 'command') saver.noticeCommand();
   if (change === 'step') played.state.stepIndex++;
   if (change === 'goal') played.state.goals = { up: true };
@@ -180,17 +182,19 @@ test.each<[string, number, boolean]>([
   expect(saver.isDue()).toBe(isDue);
 });
 
-test('a saver without a file is never taken, and knows in which cluster the learner began', () => {
+test('a saver knows in which cluster the learner began', () => {
   const played = {
     lesson: { world: { seed: 1 }, steps: [] },
     state: {},
-    prepared: { world: { now: 5, inputCount: 2 } },
+    prepared: { world: { now: 5, inputCount: 2 }, shell: { settings: () => '' } },
+    timeline: { shown: {} },
     keep: () => run,
   };
-  const saver = new ClusterSaver(undefined, played as never, undefined);
-  saver.save(lesson);
-  expect(saver.isTaken()).toBe(false);
-  expect(saver.lessonOf(lesson)).toMatchObject({ beganAtUs: 5, inputsBefore: 2 });
+  const save = vi.fn();
+  const saver = new ClusterSaver({ begin() {}, leaveCopy() {}, save } as never, played as never, undefined);
+  saver.save(lesson, []);
+  expect(save.mock.lastCall?.[1]).toMatchObject({ beganAtUs: 5, inputsBefore: 2 });
   saver.restart(played as never, lesson);
-  expect(saver.lessonOf(lesson)).toEqual({ ...lesson, stepsAs: expect.any(String) });
+  saver.save(lesson, lesson.commands);
+  expect(save.mock.lastCall?.[1]).toEqual({ ...lesson, settings: '', stepsAs: expect.any(String) });
 });

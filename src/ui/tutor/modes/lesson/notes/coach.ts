@@ -1,6 +1,5 @@
 /** Remarks on the lines that the learner runs, and remembers what it has explained. */
 
-import { hasRemark } from '../../../../../lessons/run/step-remarks.ts';
 import { type Watcher, Watchers } from '../../../../../lessons/run/watchers.ts';
 import { HOME } from '../../../../../shell/laptop/home/real-files.ts';
 import { isAtShell, isOnMachine, laptopPlace } from '../../../../../shell/laptop/terminals/place.ts';
@@ -166,10 +165,7 @@ export class Coach implements Watcher<CoachedLine> {
     const accident = isOwn ? undefined : accidentOf(situation, memory, cluster.clock().atUs);
     const isOpen = shell.terminal.place.kind === 'unfinished';
     const isAstray = (hasFailed || isOpen) && isOwn;
-    // A step may intend a refusal, but only in the cluster that it assumes.
-    const isBlocked = ended.kubectlFailure?.source === 'cluster' && hasRemark(tutor.state.lesson, 'difference');
-    if (index !== undefined && (isAstray || isBlocked || accident !== undefined))
-      tutor.send({ type: 'command.failed', index });
+    if (index !== undefined && (isAstray || accident !== undefined)) tutor.send({ type: 'command.failed', index });
     // Verdicts come first, and the room for a remark depends on them.
     this.#isJudging = true;
     tutor.refresh();

@@ -26,6 +26,8 @@ export interface ArrivalNotes extends LessonEdit {
   readonly keptAside: KeptAside | undefined;
   /** What could not be carried over from the saved cluster. */
   readonly lost: readonly string[];
+  /** The name in the sandbox's menu of an experiment that could not stay with the lesson. */
+  readonly movedExperiment?: string | undefined;
   /** Set if it is a demo from the user's own file. */
   readonly demo?: DemoSource | undefined;
 }
@@ -44,13 +46,14 @@ export function aboutArrival(run: Arrived, language: Language): string {
 function aboutCluster({ arrival, arrivalNotes }: Arrived, language: Language): string {
   if (arrival === 'new') return '';
   const [lesson, save] = [lessonWords[language], saveWords[language]];
-  const { keptAside, lost, hasOldCluster, isMoved, movedTo } = arrivalNotes;
+  const { keptAside, lost, hasOldCluster, isMoved, movedExperiment, movedTo } = arrivalNotes;
   if (keptAside) return `${lesson.arrival.fresh} ${save.keptAside(keptAside)}`;
   if (movedTo !== undefined) return lesson.arrival.replaced(movedTo);
   return [
     lost.length === 0 ? lesson.arrival[arrival] : lesson.arrival.partly,
     ...(hasOldCluster ? [lesson.arrival.changed(nameOf('restart', language))] : []),
     ...(isMoved && !hasOldCluster ? [lesson.arrival.moved] : []),
+    ...(movedExperiment === undefined ? [] : [lesson.arrival.movedExperiment(movedExperiment)]),
     ...(lost.length === 0 ? [] : [save.notCarriedOver(lost)]),
   ].join(' ');
 }

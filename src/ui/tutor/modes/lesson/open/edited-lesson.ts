@@ -2,15 +2,16 @@
 import type { Lesson } from '../../../../../lessons/format/lesson/lesson.ts';
 import { savedNameOf } from '../../../../../lessons/format/lesson/saved-name.ts';
 import { stepIdsOf } from '../../../../../lessons/format/lesson/step-after-edit.ts';
-import { addOwnFiles, playStepsBefore } from '../../../../../lessons/run/premises/expected-cluster.ts';
-import { runAfterEdit } from '../../../../../lessons/run/premises/run-after-edit.ts';
+import { addOwnFiles, withEarlierTasks } from '../../../../../lessons/run/resume/expected-cluster.ts';
+import { runAfterEdit } from '../../../../../lessons/run/resume/run-after-edit.ts';
 import { hashOfSteps } from '../../../../../lessons/run/script/hash-of-steps.ts';
+import { taskAt } from '../../../../../lessons/run/timeline/task-steps.ts';
 import { addNewFiles } from '../../../../../lessons/start/new-files.ts';
 import { hashOfWorld } from '../../../saving/clusters/cluster-saver.ts';
 import { copyToSandbox, type OpenedLesson, type SavedLesson } from '../../../saving/clusters/saved-lesson.ts';
 import type { LessonEdit } from './arrival.ts';
-import { inExpectedCluster } from './cluster-exchange.ts';
 import type { OpenLessonOptions } from './options.ts';
+import { playedLesson } from './played-lesson.ts';
 
 export async function continueAfterEdit(
   lesson: Lesson,
@@ -22,22 +23,28 @@ export async function continueAfterEdit(
   if (hasOldCluster) addNewFiles(lesson, left.world);
   // An incident is saved with its steps, and the author of a demo edits it all the time.
   const isKept = left.lesson.run.incident !== undefined || lesson.demo !== undefined;
-  if (isKept || !(hasOldCluster || (await hasOtherSteps(lesson, left.lesson))))
+  if (isKept || !(hasOldCluster || mayHaveStrayed(lesson, left.lesson) || (await hasOtherSteps(lesson, left.lesson))))
     return { left, edit: { hasOldCluster } };
 
-  const { fitsStep } = await import('../../../../../lessons/run/premises/cluster-fit.ts');
+  const { fitsStep } = await import('../../../../../lessons/run/resume/cluster-fit.ts');
   const { isAhead, isMoved, openStep, run } = runAfterEdit(lesson, left.lesson.run);
-  const { world: expected } = (await begin(lesson, left.lesson.seed)).prepared;
-  await playStepsBefore(lesson, openStep, expected);
+  const atOpenStep = withEarlierTasks(lesson, { ...run, state: { ...run.state, stepIndex: openStep } }, true);
+  const expected = (await begin(lesson, left.lesson.seed)).timeline.shown;
+  const played = await playedLesson(lesson, { ...left.lesson, run: atOpenStep }, expected);
   if (!isAhead && (await fitsStep(lesson, openStep, expected, left.world))) {
     const own = { ...left.lesson, describedAs: hashOfWorld(lesson), run };
     return { left: { ...left, lesson: own }, edit: { hasOldCluster, isMoved } };
   }
-  const movedTo = copyToSandbox(files, progressPath, savedNameOf(lesson));
+  const movedTo = copyToSandbox(files, progressPath, savedNameOf(lesson), left);
   if (movedTo === undefined) return { left, edit: { hasOldCluster: true } };
   addOwnFiles(expected, left.world);
-  const atOpenStep = { ...left.lesson, run: { ...run, state: { ...run.state, stepIndex: openStep } } };
-  return { left: inExpectedCluster(lesson, atOpenStep, expected), edit: { hasOldCluster: false, movedTo } };
+  return { left: played, edit: { hasOldCluster: false, movedTo } };
+}
+
+/** Older releases had no timeline, so their learners may have changed the cluster of a step that shows something. */
+function mayHaveStrayed(lesson: Lesson, { run: { activity, done, state } }: SavedLesson): boolean {
+  const isBeforeEnd = state.farthest < lesson.steps.length - 1;
+  return !done && activity?.ownChange !== undefined && isBeforeEnd && !taskAt(lesson, state, state.farthest);
 }
 
 async function hasOtherSteps(lesson: Lesson, { run: { stepIds }, stepsAs }: SavedLesson): Promise<boolean> {

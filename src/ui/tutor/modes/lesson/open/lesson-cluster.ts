@@ -23,7 +23,8 @@ export function clusterOf(
   hooks: Omit<WhyGuard, 'isOpen'>,
 ): WorldProvider {
   const { lesson, prepared, state, watchers } = run;
-  const { world, gateway } = prepared;
+  const { gateway } = prepared;
+  const { world } = gateway;
   const beganAtUs = left?.lesson.beganAtUs ?? world.now;
   const whyGuard = { ...hooks, isOpen: () => policy.guardsWhy && !run.isSolved() };
   const lastFocus = memoizeLast<Focus>();
@@ -35,12 +36,15 @@ export function clusterOf(
   };
   const focus = (language: Language) => {
     noteStep();
-    const own = lastFocus([step, run.state, run.lesson, run.moments(), hasSeenCause(run), language], () => ({
-      ...focusOf(run, language),
-      isWithheld: policy.withholdsScene && !run.isSolved() && !run.isFinished(),
-      beganAtUs,
-      stepBeganAtUs: step.beganAtUs,
-    }));
+    const own = lastFocus(
+      [step, run.state, run.lesson, run.timeline.turn, run.moments(), hasSeenCause(run), language],
+      () => ({
+        ...focusOf(run, language),
+        isWithheld: policy.withholdsScene && !run.isSolved() && !run.isFinished(),
+        beganAtUs,
+        stepBeganAtUs: step.beganAtUs,
+      }),
+    );
     return options.extension?.focusOf?.(own) ?? own;
   };
   const cluster = new WorldProvider({

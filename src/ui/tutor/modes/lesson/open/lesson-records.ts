@@ -26,7 +26,7 @@ export class LessonRecords implements Watcher {
   readonly #commands: () => SavedLesson['commands'];
   readonly #lastEnding = memoizeLast<string>();
 
-  /** @param commands  gives the commands in the history of the open cluster */
+  /** @param commands  gives the commands in the history of the lesson's own cluster */
   constructor(
     { file, known, left, run, seed }: Beginning,
     lesson: Lesson,
@@ -78,7 +78,8 @@ export class LessonRecords implements Watcher {
   }
 
   saveCluster(): void {
-    if (this.#progress.needsCluster) this.saver.save(this.#toSave());
+    if (this.#progress.needsCluster)
+      this.saver.save({ seed: this.seed, solvedAt: this.attempts.attempt?.at }, this.#commands());
   }
 
   /** Saves the result and the cluster now. */
@@ -87,11 +88,6 @@ export class LessonRecords implements Watcher {
     this.#options.store?.save();
     this.saveCluster();
     if (!this.#progress.needsCluster) this.saver.remove();
-  }
-
-  /** @returns the lesson as it would be saved now */
-  asSaved(): SavedLesson {
-    return this.saver.lessonOf(this.#toSave());
   }
 
   continueIn(run: LessonPlay, left: OpenedLesson | undefined): void {
@@ -118,9 +114,5 @@ export class LessonRecords implements Watcher {
   /** An exercise may have a result before it is solved. */
   #recordResult(): void {
     if (this.#options.extension?.exercise || (!this.#progress.isCounted && this.#run.isSolved())) this.recordProgress();
-  }
-
-  #toSave() {
-    return { seed: this.seed, commands: this.#commands(), solvedAt: this.attempts.attempt?.at };
   }
 }

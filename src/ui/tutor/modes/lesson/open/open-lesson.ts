@@ -3,9 +3,10 @@
 import { type Lesson, newTermsByStep } from '../../../../../lessons/format/lesson/lesson.ts';
 import { seedOf } from '../../../../../lessons/format/lesson/seeds.ts';
 import type { AdviceKind } from '../../../../../lessons/run/advice-keys.ts';
-import type { LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
+import type { Continuation, LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
 import { type Recheck, runRecheck } from '../../../../../lessons/run/recheck.ts';
 import { commandsBeforeAnswer } from '../../../../../lessons/run/script/demonstration.ts';
+import type { Timeline } from '../../../../../lessons/run/timeline/timeline.ts';
 import { type Tried, tryInCopy } from '../../../../../lessons/run/try-in-copy.ts';
 import type { Attempt } from '../../../../../lessons/skills/attempt.ts';
 import type { SaveProblem } from '../../../../../platform/save-problem.ts';
@@ -26,11 +27,11 @@ import { GoalPredictor } from '../watchers/goal-predictor.ts';
 import { type LessonWatchers, watchRun } from '../watchers/lesson-watchers.ts';
 import type { Arrival, ArrivalNotes } from './arrival.ts';
 import { type Beginning, beginLesson, playedUpTo } from './beginning.ts';
-import { ClusterExchange } from './cluster-exchange.ts';
 import { clusterOf } from './lesson-cluster.ts';
 import { LessonRecords } from './lesson-records.ts';
 import { LessonReload } from './lesson-reload.ts';
 import type { Extension, OpenLessonOptions } from './options.ts';
+import { stageOf } from './timeline-stage.ts';
 import { type ViewFacts, wholeViewOf } from './whole-view.ts';
 
 /** The public members of `OpenLesson`, which a test can fake. */
@@ -65,7 +66,6 @@ export class OpenLesson {
   readonly #options: OpenLessonOptions;
   readonly #records: LessonRecords;
   readonly #reload: LessonReload;
-  readonly #exchange = new ClusterExchange();
   readonly #predictor = new GoalPredictor(() => this.#run);
   readonly #newTerms: readonly (readonly string[])[];
   /** The language of the last view, which the shell and the timeline use too. */
@@ -83,21 +83,34 @@ export class OpenLesson {
     this.#options = options;
     this.#reload = new LessonReload(lesson, (rewritten) => this.#followFiles(rewritten), options.watch);
     this.#cluster = this.#openCluster(left);
-    this.#records = new LessonRecords(beginning, lesson, mode.policy, options, () => this.cluster.history.commands);
+    this.#openTimeline(left);
+    this.#records = new LessonRecords(beginning, lesson, mode.policy, options, () =>
+      this.timeline.isAway ? this.timeline.branch.past.commands : this.cluster.history.commands,
+    );
     this.#watchers = this.#watchRun();
     // The big screen marks no term, but a screen reader lists them in a talk too.
     const { explainsTerms, isScripted } = mode.policy;
     this.#newTerms = explainsTerms || isScripted ? newTermsByStep(lesson, options.knownTerms) : [];
     this.arrival = arrival;
-    this.arrivalNotes = { ...edit, keptAside, lost: left?.lost ?? [], demo: lesson.demo };
+    this.arrivalNotes = {
+      ...edit,
+      keptAside,
+      lost: left?.lost ?? [],
+      movedExperiment: left?.movedExperiment,
+      demo: lesson.demo,
+    };
     this.typedBefore = left?.lesson.run.typed ?? [];
     this.#typedEarlier = edit.movedTo === undefined ? this.typedBefore : [];
     this.#records.recordProgress();
-    if (edit.movedTo !== undefined) this.#records.saveCluster();
+    if ((edit.movedTo ?? left?.movedExperiment) !== undefined) this.#records.saveCluster();
   }
 
   get cluster(): WorldProvider {
     return this.extension?.cluster ?? this.#cluster;
+  }
+
+  get timeline(): Timeline {
+    return this.#run.timeline;
   }
 
   /** True on the last step with no open goal. */
@@ -160,6 +173,17 @@ export class OpenLesson {
       ending: this.#records.ending(language),
     };
     return this.#lastView(Object.values(facts), () => wholeViewOf(facts));
+  }
+
+  /** Call it before `next`. @returns undefined if the next step can open at once */
+  prepareNext(): Promise<Continuation | undefined> | undefined {
+    return this.#run.prepareNext();
+  }
+
+  /** Goes to the last page with an experiment that meets the lesson's goals. */
+  keepRepair(): void {
+    this.#run.keepRepair();
+    this.#records.recordProgress();
   }
 
   next(): void {
@@ -273,6 +297,7 @@ export class OpenLesson {
   follow(leader: Leader): void {
     this.#leader = leader;
     this.#watchers.stopAids();
+    this.timeline.close();
     this.cluster.follow(leader, (replay) => this.#run.demonstrate(replay));
   }
 
@@ -280,29 +305,15 @@ export class OpenLesson {
   async restart(): Promise<void> {
     const { begin, startsAnew, store, watch } = this.#options;
     const { lesson } = this.#reload;
-    // With --watch, the author continues at the same step. A demo's step needs the commands before it.
+    // With --watch, the author continues at the same step. That step needs the commands before it.
     const stepIndex = watch && !(lesson.demo && this.isFinished) ? this.#run.state.stepIndex : 0;
-    const played = lesson.demo && (await playedUpTo(lesson, stepIndex, begin));
+    const played = lesson.demo || this.timeline.isOpen ? await playedUpTo(lesson, stepIndex, begin, false) : undefined;
     this.#records.noticeHelp();
     this.#records.seed = seedOf(lesson, startsAnew ? undefined : progressOf(store, lesson.id));
     this.#continueIn(await begin(lesson, this.#records.seed, played), played);
     this.#reload.restart();
     this.#records.restart();
-    this.#exchange.forget();
     for (let step = this.#run.state.stepIndex; step < stepIndex; step++) this.#run.next();
-  }
-
-  /** Replaces `cluster` with the one that the open step expects. The learner's files come along. */
-  async takeExpectedCluster(): Promise<void> {
-    const [run, { begin }] = [this.#run, this.#options];
-    const { world } = (await begin(run.lesson, this.#records.seed)).prepared;
-    await this.#continueFrom(await this.#exchange.toExpected(run, this.#records.asSaved(), world));
-  }
-
-  /** Replaces `cluster` with the one that the learner had before. @returns undefined if there is none */
-  returnToOwnCluster(): Promise<void> | undefined {
-    const own = this.#exchange.toOwn(this.#run);
-    return own && this.#continueFrom(own);
   }
 
   /** Runs at full speed until the goals predicted to be met are met. */
@@ -329,22 +340,23 @@ export class OpenLesson {
     this.#records.recordProgress();
   }
 
-  async #continueFrom(left: OpenedLesson): Promise<void> {
-    this.#continueIn(await this.#options.begin(this.#run.lesson, this.#records.seed, left), left);
-    this.#records.noticeHelp();
-    this.#records.saveCluster();
-  }
-
   /** Replaces the run and its cluster. */
   #continueIn(run: LessonPlay, left?: OpenedLesson): void {
     this.#run = run;
     this.#records.continueIn(run, left);
     this.#cluster = this.#openCluster(left);
+    this.#openTimeline(left);
     this.#watchers = this.#watchRun();
     if (this.#leader) this.follow(this.#leader);
     this.#showsMore = false;
     this.arrival = 'new';
     this.#typedEarlier = [];
+  }
+
+  #openTimeline(left: OpenedLesson | undefined): void {
+    if (!this.#mode.policy.hasTimeline) return;
+    this.timeline.open(stageOf(this.#cluster), left?.experiment);
+    if (left?.experiment?.isOpen) this.timeline.bringBackExperiment();
   }
 
   #stepKind(): LessonView['kind'] {

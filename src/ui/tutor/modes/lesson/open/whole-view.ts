@@ -42,7 +42,7 @@ export function wholeViewOf(facts: ViewFacts): LessonView {
   const isChained = mode.policy.chainsCommands && !ofRun.ranBefore?.length;
   const place = { lesson: run.lesson, stepIndex: ofRun.stepIndex, language, isSecret: ofRun.isSecret === true };
   const step = {
-    ...(facts.isFollowing ? withoutAnswers(ofRun) : ofRun),
+    ...(facts.isFollowing || run.timeline.experiment ? withoutAnswers(ofRun) : ofRun),
     ...(holdsClock && { holdsClock }),
     ...(isChained && { ranBefore: commandsRunAt(run, facts.typedEarlier) }),
     ...(mode.policy.composes === 'everyTask' && {

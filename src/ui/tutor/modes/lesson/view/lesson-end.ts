@@ -50,8 +50,8 @@ function describeFix({ fix, hints = [], isCauseNamed, outcome }: Attempt, langua
 /** A prediction is a guess about something that has not been taught yet, so only hypotheses are scored. */
 function describeAnswers(steps: Lesson['steps'], attempt: Attempt, language: Language): string {
   const answers = steps.filter(({ ask }) => ask && isHypothesis(ask)).map(({ id }) => attempt.answers?.[id]);
-  // A skipped question was asked too. One that the cluster did not bear out has no right answer.
-  const asked = answers.filter((answer) => answer === undefined || answer.isRight !== undefined);
+  // A question without an answer is not counted, nor is one that the cluster did not bear out.
+  const asked = answers.filter((answer) => answer?.isRight !== undefined);
   const right = asked.filter((answer) => answer?.isRight);
   return asked.length > 0 ? lessonEndWords[language].answers(right.length, asked.length) : '';
 }

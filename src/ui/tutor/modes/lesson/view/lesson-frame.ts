@@ -90,8 +90,9 @@ export function focusOf(run: LessonPlay, language: Language): Focus {
     laterParts: laterPartsAt(lesson, stepIndex),
     controls: controlsOfStep(lesson, stepIndex),
     isSecret,
-    goals: isBetOnMechanism(run) ? {} : state.goals,
-    moments: momentsAt(run),
+    // The goals and the marks were found in the lesson's own cluster.
+    goals: run.timeline.isAway || isBetOnMechanism(run) ? {} : state.goals,
+    moments: run.timeline.isAway ? [] : momentsAt(run),
     showsCauses: !isSecret && (run.isSolutionShown() || hasSeenCause(run)),
     stepText: lesson.texts[language].steps[lesson.steps[stepIndex]?.id ?? ''] ?? '',
   };

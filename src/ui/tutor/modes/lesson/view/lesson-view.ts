@@ -14,7 +14,6 @@ import type { GoalState } from '../../../../../lessons/goals/goal-state.ts';
 import { type Disclosure, disclosed, localized } from '../../../../../lessons/goals/lack.ts';
 import { lackWithout } from '../../../../../lessons/goals/unstated.ts';
 import type { LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
-import { isCreated } from '../../../../../lessons/run/script/created.ts';
 import { textCommandsAt } from '../../../../../lessons/run/script/demonstration.ts';
 import { orderRemarks } from '../../../../../lessons/run/step-remarks.ts';
 import {
@@ -37,7 +36,7 @@ import { literal, quoted } from '../../../../words/markdown.ts';
 import { nameOf } from '../../../core/tutor-words.ts';
 import { hostAfter } from '../../../prompt/shell/place.ts';
 import { progressOfCheck } from '../watchers/goal-watch.ts';
-import { remarksOfRun } from '../watchers/run-remarks.ts';
+import { remarksOfRun, remarksWhileAway } from '../watchers/run-remarks.ts';
 import { learningWords } from '../words/learning-words.ts';
 import { splitQuestion } from './sentences.ts';
 import type { StepView } from './step-view.ts';
@@ -71,15 +70,9 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language, fi
   const lines = fitted?.length ? fitted : (task.solutions[0] ?? []);
   const solution = run.isSolutionShown() && (needsHelp || hasGoals(step)) ? lines : [];
   const hintInMs = run.hintInMs();
-  const isMissing = (what: string) => !isCreated(run.prepared.world.kernel.state, what);
-  const skipped = run.isSolved()
-    ? []
-    : lesson.steps.slice(0, state.stepIndex).filter(({ creates }) => creates.some(isMissing));
-  const skippedCommands = skipped.flatMap(({ id }) => commandsIn(text.steps[id] ?? ''));
-  const commands = solution.length > 0 ? solution : [...skippedCommands, ...commandsIn(text.steps[step.id] ?? '')];
+  const commands = solution.length > 0 ? solution : commandsIn(text.steps[step.id] ?? '');
   // The run follows the step's own commands and its own solution, but not one that was fitted or belongs to a skipped task.
   const isFitted = solution.length > 0 && solution.join('\n') !== solutionAt(lesson, state.stepIndex)?.join('\n');
-  const firstOwn = solution.length > 0 ? 0 : skippedCommands.length;
   // A solution that needs no earlier step begins on the laptop.
   const isFromStart = solution.length > 0 && !taskFor(lesson, state.stepIndex).needsEarlierSteps;
   const typedBefore = lesson.steps
@@ -91,7 +84,10 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language, fi
   const showsChangeLog = state.stepIndex === 0 || (hasGoals(step) && taskFor(lesson, state.stepIndex).openFrom === 0);
   const changes = showsChangeLog ? (lesson.changeLog ?? []) : [];
   const ofRun = remarksOfRun(run, language, needsHelp || goals.length > 0);
-  const remarks = orderRemarks([...ofRun, ...run.watchers.remarks(language)]);
+  const { experiment, isAway } = run.timeline;
+  const remarks = isAway
+    ? remarksWhileAway(run, language)
+    : orderRemarks([...ofRun, ...run.watchers.remarks(language)]);
   const setback = remarks.find((remark) => remark.kind === 'setback');
   // After a setback, Enter offers the solution once the learner is back.
   const offersNothing = setback ? solution.length > 0 : fitted?.length === 0;
@@ -101,17 +97,13 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language, fi
     title: text.title,
     stepIndex: state.stepIndex,
     stepCount: lesson.steps.length,
-    text: `${describeSkipped(
-      skipped.flatMap(({ creates }) => creates.filter(isMissing)),
-      skippedCommands,
-      language,
-    )}${text.steps[step.id] ?? ''}`,
+    text: text.steps[step.id] ?? '',
     ...(lesson.demo?.images && { images: lesson.demo.images }),
     taskText: text.tasks?.[step.id],
     kind: step.ask ? 'predict' : hasGoals(step) ? 'do' : isLast ? 'debrief' : 'read',
     question: step.ask && questionOf(run, step.id, farthest, language),
     verdicts: verdictsAt(run, state.stepIndex).map((verdict) => verdictView(run, verdict, language)),
-    goals: goals.map((id) => (id === setback?.loss?.goal ? lostGoalOf : goalOf)(run, id, language)),
+    goals: (experiment ? [] : goals).map((id) => (id === setback?.loss?.goal ? lostGoalOf : goalOf)(run, id, language)),
     remarks,
     changeLog: changes.map((change) => change[language]),
     changeTimes: changes.map((change) => timeOfChange(change, language)),
@@ -128,9 +120,9 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language, fi
     ranBefore: isRevisited
       ? commands.flatMap((line, index) => (run.holds([{ kind: 'run', text: line }]) ? [index] : []))
       : [],
-    progress: isFitted ? [] : commands.map((_, index) => run.progressOf(index - firstOwn)),
+    progress: isFitted ? [] : commands.map((_, index) => run.progressOf(index)),
     readTexts: lesson.steps.slice(0, farthest + 1).map(({ id }) => lesson.texts.en.steps[id] ?? ''),
-    missing: step.creates.filter(isMissing),
+    ...(experiment?.isRepair && { isRepairedInExperiment: true }),
     canHint: hintInMs === 0,
     hintInSeconds: Number.isFinite(hintInMs) ? Math.ceil(hintInMs / 1_000) : undefined,
     show: step.show,
@@ -143,7 +135,7 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language, fi
   };
 }
 
-/** A follower learns the answer to a question when the speaker shows it to the room. */
+/** A follower learns the answer to a question when the speaker shows it to the room. An experiment proves no answer. */
 export function withoutAnswers(step: StepView): StepView {
   const { question } = step;
   return { ...step, verdicts: [], question: question && { ...question, answer: undefined } };
@@ -154,14 +146,6 @@ export function stepAfterRepair(run: LessonPlay): number | undefined {
   const { steps } = run.lesson;
   const task = steps.findLastIndex(hasGoals);
   return run.isSolved() && run.state.farthest < task ? Math.min(task + 1, steps.length - 1) : undefined;
-}
-
-/** Markdown that lists the missing objects and the skipped commands that create them. */
-function describeSkipped(objects: readonly string[], commands: readonly string[], language: Language): string {
-  if (objects.length === 0) return '';
-  const names = objects.map((object) => `\`${object}\``).join(', ');
-  const block = `\`\`\`sh\n${commands.map((command) => `$ ${command}`).join('\n')}\n\`\`\``;
-  return `${learningWords[language].skipped(names, block)}\n\n`;
 }
 
 /** The map must not reveal the cause while the learner can still choose another suspect, or until the learner has repaired what was given as a symptom alone. */

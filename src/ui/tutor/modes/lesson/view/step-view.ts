@@ -30,8 +30,8 @@ export interface StepView {
   readonly holdsClock?: boolean;
   /** In a review: Enter offers `restart`, and the solution is printed after it. */
   readonly offersRestart?: boolean;
-  /** Objects that this step's commands create, that later steps need and that do not exist yet. */
-  readonly missing: readonly string[];
+  /** The learner's experiment meets the lesson's goals, so `next` goes to the last page with it. */
+  readonly isRepairedInExperiment?: boolean;
   /** Recent changes to the cluster; empty on steps where they do not help. */
   readonly changeLog: readonly string[];
   /** For each of them, the beginning that says when it was made; empty if it has none. */

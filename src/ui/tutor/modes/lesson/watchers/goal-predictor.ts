@@ -66,7 +66,13 @@ export class GoalPredictor implements Watcher {
         ([id, { expectedAt, since }]) =>
           !run.state.solved.includes(id) && (since !== undefined || expectedAt !== undefined),
       );
-    while (this.#currentRun() === run && run.state.shortCut === undefined && isComing() && world.now < latestUs) {
+    while (
+      this.#currentRun() === run &&
+      !run.timeline.isAway &&
+      run.state.shortCut === undefined &&
+      isComing() &&
+      world.now < latestUs
+    ) {
       await gateway.skip(1_000);
       await run.observe();
     }

@@ -1,7 +1,7 @@
 /** The watchers that a policy gives to the run of a lesson. To add a remark after a command, write a `Watcher` and list it here. */
 
 import type { LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
-import { PremiseWatch } from '../../../../../lessons/run/premises/premise-watch.ts';
+import { TimelineWatch } from '../../../../../lessons/run/timeline-watch.ts';
 import type { Watcher } from '../../../../../lessons/run/watchers.ts';
 import type { Policy } from '../../../core/policy.ts';
 import type { WorldProvider } from '../../../live-cluster/provider.ts';
@@ -11,7 +11,7 @@ import { SetbackWatch } from './setback-watch.ts';
 
 export interface LessonWatchers {
   setbacks: SetbackWatch | undefined;
-  /** Stops the setbacks and the premises, for a cluster that repeats a speaker's. */
+  /** Stops the setbacks and the watch of the timeline, for a cluster that repeats a speaker's. */
   stopAids(): void;
 }
 
@@ -27,18 +27,18 @@ export function watchRun(run: LessonPlay, cluster: WorldProvider, host: Host): L
   const { records, policy, predictor } = host;
   const { history, pauses } = cluster;
   const goals = [new GoalWatch(run, history, host), watchLongChecks(run)];
-  const premises = policy.checksPremises ? new PremiseWatch(run) : undefined;
+  const timeline = policy.hasTimeline ? new TimelineWatch(run) : undefined;
   const setbacks = policy.findsSetbacks
-    ? new SetbackWatch(run, () => history.undoPoints(), policy.offersHelp)
+    ? new SetbackWatch(run, () => (run.timeline.isAway ? [] : history.undoPoints()), policy.offersHelp)
     : undefined;
   /** The clock stands while the learner reads a step about a timer. That must not begin during a command, which would stand too. */
   const holdClock = () => {
-    if (!premises?.holdsClock) pauses.release('step');
+    if (!timeline?.holdsClock) pauses.release('step');
     else if (!run.watchers.isCommandRunning) pauses.hold('step');
   };
   const aids: readonly (Watcher | undefined)[] = [
     setbacks,
-    premises,
+    timeline,
     { stepOpened: holdClock, goalsChecked: holdClock },
   ];
   // The audience of a talk sees no goals, and each of its beats takes time back.

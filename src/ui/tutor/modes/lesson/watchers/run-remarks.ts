@@ -1,7 +1,6 @@
-/** Puts into words what the goals and the premises have recorded in the state of a run, which is saved without words. */
+/** Puts into words what the goals have recorded in the state of a run, which is saved without words. */
 
 import type { LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
-import { differenceOf } from '../../../../../lessons/run/premises/premise-watch.ts';
 import type { StepRemark } from '../../../../../lessons/run/step-remarks.ts';
 import { isHypothesis } from '../../../../../lessons/run/verdicts.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
@@ -22,21 +21,18 @@ export function remarksOfRun(run: LessonPlay, language: Language, showsGoals: bo
     ...(state.shortCutRemarks ?? []).map((remark) => literal(remark[language])),
   ];
   const shortCut = showsGoals ? state.shortCut?.[language] : undefined;
-  const difference = describeDifference(run, language);
   const remarks = asides.map((markdown): StepRemark => ({ kind: 'aside', markdown }));
   if (shortCut) remarks.push({ kind: 'shortCut', markdown: literal(shortCut) });
-  if (difference) remarks.push({ kind: 'difference', markdown: difference });
   return remarks;
 }
 
-function describeDifference(run: LessonPlay, language: Language): string | undefined {
-  const difference = differenceOf(run);
-  if (!difference) return undefined;
-  const { steps, texts } = run.lesson;
-  const { goals, premises } = texts[language];
-  const words = learningWords[language].difference;
-  if (difference.kind === 'ahead') return words.ahead(goals[steps[run.state.stepIndex]?.goals[0] ?? ''] ?? '');
-  // The lesson may have lost this premise since the run was saved.
-  const assumed = premises?.[difference.name] ?? goals[difference.name];
-  return assumed && words.premise(assumed);
+/** While another cluster than the lesson's own is shown, this is the only remark. */
+export function remarksWhileAway({ lesson, timeline }: LessonPlay, language: Language): StepRemark[] {
+  const [{ experiment, lacksCluster }, words] = [timeline, learningWords[language].timeline];
+  if (!experiment) return lacksCluster ? [{ kind: 'aside', markdown: words.lacksCluster }] : [];
+  const { goals, premises } = lesson.texts[language];
+  const assumed =
+    experiment.premise === undefined ? undefined : (premises?.[experiment.premise] ?? goals[experiment.premise]);
+  const own = experiment.isRepair ? words.repair : words.experiment;
+  return [{ kind: 'experiment', markdown: assumed === undefined ? own : words.premise(assumed) }];
 }

@@ -23,14 +23,19 @@ const english = {
   },
   unmarked: {
     untried: (answer: string) => `Your bet gets no mark, because its result was not shown. The answer: ${answer}`,
-    overtaken: (answer: string) =>
-      `Your bet gets no mark, because your cluster took another course. In the lesson's cluster, the answer is: ${answer}`,
+    overtaken: (answer: string) => `Your bet gets no mark, because its result did not appear. The answer: ${answer}`,
   },
-  difference: {
-    premise: (sentence: string) => `Your cluster took another course. This step assumes: ${sentence}`,
-    ahead: (goal: string) => `Your cluster is ahead of the lesson. It met this goal before you began: ${goal}`,
-    taken: 'This is the cluster that the step expects, with your files. `undo` brings yours back.',
-    returned: 'You are back in your own cluster.',
+  timeline: {
+    experiment: 'Your own experiment. The text above is about the cluster before it.',
+    repair: 'Your experiment meets the goals! `next` takes it to the last page.',
+    premise: (sentence: string) => `Time has passed, and this is no longer so: ${sentence}`,
+    lacksCluster: 'This text is about the cluster as it was at that step.',
+    after: {
+      experiment: 'You are back in the lesson. `undo` brings your experiment back.',
+      skipping: 'The lesson has done the part that you skipped, because the next steps build on it.',
+      solution: "The next steps build on the lesson's own solution. `undo` brings yours back.",
+    },
+    copies: (files: string) => `Your version is in ${files}.`,
   },
   clockHeld: 'The clock stands while you read, so that you miss nothing. It runs during your commands.',
   reply: (chosen: string, reply: string) => `You chose: ${chosen}  \n${reply}`,
@@ -60,8 +65,6 @@ const english = {
     restart: (how: string) => `This throws your cluster away. Type \`${how}\` again to start the lesson over.`,
     skipQuestion: (how: string) =>
       `You have not answered yet, and a guess is enough. \`${how}\` again skips the question.`,
-    skipCommands: (what: string, how: string) =>
-      `Later pages need ${what}, which the command of this page creates. \`${how}\` again goes on without it.`,
     skipTask: (how: string) => `The task is still open. \`${how}\` again goes on without it.`,
   },
   undone: (line: string) => `Undone: ${line}`,
@@ -106,9 +109,6 @@ const english = {
   },
   standing: { new: 'new', started: 'started', solved: 'solved', placed: 'you know this' },
   noLessonsFor: (certificate: string) => `No lesson is for ${certificate} yet.`,
-  /** @param commands  in Markdown */
-  skipped: (what: string, commands: string) =>
-    `This page needs ${what}, which does not exist. An earlier page creates it:\n\n${commands}`,
   /** Shown after a static pod was deleted with kubectl. */
   mirrorDeleted:
     'That deleted only the mirror pod, its copy in the API. The kubelet has created a new one, which is why AGE is so short. The container never stopped. `crictl` on the machine can stop it.',
@@ -135,14 +135,19 @@ const spanish: LearningWords = {
   },
   unmarked: {
     untried: (answer) => `Tu apuesta no cuenta, porque no se llegó a ver su resultado. La respuesta: ${answer}`,
-    overtaken: (answer) =>
-      `Tu apuesta no cuenta, porque tu clúster siguió otro camino. En el de la lección, la respuesta es: ${answer}`,
+    overtaken: (answer) => `Tu apuesta no cuenta, porque su resultado no apareció. La respuesta: ${answer}`,
   },
-  difference: {
-    premise: (sentence) => `Tu clúster siguió otro camino. Este paso supone lo siguiente: ${sentence}`,
-    ahead: (goal) => `Tu clúster va por delante de la lección. Ya cumplía este objetivo: ${goal}`,
-    taken: 'Este es el clúster que necesita el paso, con tus archivos. Con `deshacer` vuelves al tuyo.',
-    returned: 'Volviste a tu propio clúster.',
+  timeline: {
+    experiment: 'Tu propio experimento. El texto de arriba habla del clúster de antes.',
+    repair: '¡Tu experimento cumple los objetivos! `siguiente` lo lleva al final.',
+    premise: (sentence) => `Pasó el tiempo, y esto ya no es así: ${sentence}`,
+    lacksCluster: 'Este texto habla del clúster tal como estaba en ese paso.',
+    after: {
+      experiment: 'Volviste a la lección. Con `deshacer` recuperas tu experimento.',
+      skipping: 'La lección hizo la parte que te saltaste, porque los pasos siguientes la necesitan.',
+      solution: 'Los pasos siguientes parten de la solución de la lección. Con `deshacer` recuperas la tuya.',
+    },
+    copies: (files) => `Tu versión queda en ${files}.`,
   },
   clockHeld: 'El reloj se detiene mientras lees, para que no te pierdas nada. Avanza durante tus comandos.',
   reply: (chosen, reply) => `Elegiste: ${chosen}  \n${reply}`,
@@ -170,8 +175,6 @@ const spanish: LearningWords = {
       `Con la solución, esta vez no cuenta como resuelta sin ayuda. Escribe \`${how}\` otra vez para verla.`,
     restart: (how) => `Esto borra tu clúster. Escribe \`${how}\` otra vez para empezar la lección de nuevo.`,
     skipQuestion: (how) => `Todavía no respondiste, y basta con apostar. Repite \`${how}\` para saltarte la pregunta.`,
-    skipCommands: (what, how) =>
-      `Las páginas siguientes necesitan ${what}, que se crea con el comando de esta. Repite \`${how}\` para seguir sin eso.`,
     skipTask: (how) => `La tarea sigue pendiente. Repite \`${how}\` para seguir sin ella.`,
   },
   undone: (line) => `Deshecho: ${line}`,
@@ -215,8 +218,6 @@ const spanish: LearningWords = {
   },
   standing: { new: 'nueva', started: 'empezada', solved: 'resuelta', placed: 'ya lo sabes' },
   noLessonsFor: (certificate) => `Todavía no hay lecciones para ${certificate}.`,
-  skipped: (what, commands) =>
-    `Esta página necesita ${what}, que no existe. Se crea en una página anterior:\n\n${commands}`,
   mirrorDeleted:
     'Eso solo borró el mirror pod, su copia en la API, y el kubelet creó otro: por eso AGE es tan corto. El contenedor no paró en ningún momento. `crictl`, en la máquina, sí lo puede parar.',
   otherWorld: 'El clúster de esta lección cambió: `reiniciar` lo arranca de nuevo, en este paso.',

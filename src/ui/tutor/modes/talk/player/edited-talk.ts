@@ -1,7 +1,7 @@
 /** Continues an interrupted talk whose lesson may have been edited since. If its cluster no longer fits, the earlier beats are played in a new one. */
 import type { Lesson } from '../../../../../lessons/format/lesson/lesson.ts';
-import { fitsStep } from '../../../../../lessons/run/premises/cluster-fit.ts';
-import { playStepsBefore } from '../../../../../lessons/run/premises/expected-cluster.ts';
+import { fitsStep } from '../../../../../lessons/run/resume/cluster-fit.ts';
+import { playStepsBefore } from '../../../../../lessons/run/resume/expected-cluster.ts';
 import { hashOfSteps } from '../../../../../lessons/run/script/hash-of-steps.ts';
 import type { Files } from '../../../../../platform/files.ts';
 import type { World } from '../../../../../sim/cluster/world.ts';

@@ -79,7 +79,6 @@ const notRun = { type: 'command.failed', index: 0 };
 const logs = { commands: ['kubectl logs menu'] };
 const starting = fails('kubectl logs menu', 'is waiting to start: ContainerCreating');
 const refused = fails('kubectl logs menu', '', { kubectlFailure: { path: 'logs', source: 'cluster' } });
-const afterDetour = { ...logs, remarks: [{ kind: 'difference', markdown: '' }] };
 const apply = 'kubectl apply -f a.yaml';
 const reminder = said.notApplied('`a.yaml`', `\`${apply}\``);
 const edit = { line: 'nano a.yaml', writes: manifest };
@@ -132,8 +131,6 @@ test.each<[string, object, Line[], unknown[]]>([
   ['a remark does not name the hint twice', {}, Array(3).fill(fails('help me')), [words.lost.task]],
   ["the step's command may fail", logs, [fails('kubectl logs menu')], []],
   ['the cluster may refuse it', logs, [refused], []],
-  ['if a cluster that differs refuses it, it has not run', afterDetour, [refused], [notRun]],
-  ['it may fail there for another reason', afterDetour, [fails('kubectl logs menu')], []],
   ['on another machine, it has not run', { commands: ['sh a'], hosts: ['node-1'] }, [fails('sh a')], [notRun, failed]],
   ['if it works there, it has', { commands: ['sh a'], hosts: ['node-1'] }, [prints('sh a', '')], []],
   ['it fails too early', logs, [prints('kubectl run x', 'pod/x created'), starting], [notRun, words.tooEarly]],

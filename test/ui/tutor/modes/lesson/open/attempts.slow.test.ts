@@ -101,7 +101,7 @@ describe('a lesson', () => {
     ]);
     expect(progress().lessons[lesson.id]).toMatchObject({ done: true, unaided: [], streak: 0 });
     expect(run.view('en').text).toContain(
-      'The lesson gave you the commands. Right diagnoses: 0\u00a0of\u00a01. “See what runs, and scale it” comes back as a short exercise tomorrow. **First steps 1\u00a0of\u00a021.**',
+      'The lesson gave you the commands. “See what runs, and scale it” comes back as a short exercise tomorrow. **First steps 1\u00a0of\u00a021.**',
     );
   });
 

@@ -27,7 +27,7 @@ const sequence = (more = {}) =>
   lessonOf(
     [
       { id: 'first', goals: ['one'], solution: ['touch one'] },
-      { id: 'timer', premise: ['one'], holdClock: true },
+      { id: 'timer', holdClock: true },
       { id: 'second', goals: ['done'], solution: ['touch done'] },
     ],
     more,
@@ -77,7 +77,7 @@ describe('a lesson', () => {
     ['goes on at its step', repair(), {}, {}, ['lost', 1]],
     ['begins anew if it was solved', repair(), { done: true }, {}, ['again', 0]],
     ['begins anew for a follower', repair(), {}, { startsAnew: true }, ['new', 0]],
-    ['begins anew if its tasks build on each other', sequence(), {}, {}, ['new', 0]],
+    ['is played up to its step if its tasks build on each other', sequence(), {}, {}, ['lost', 1]],
     ['begins anew if it is a demo', repair({ demo: { commandLines: {} } }), {}, {}, ['new', 0]],
   ])('without its cluster %s', async (_, lesson, known, options, expected) => {
     const tutor = tinyTutor(lesson);
@@ -136,7 +136,6 @@ describe('a lesson', () => {
     await type('touch other');
     expect(note).not.toHaveBeenCalled();
     await type('touch done');
-    run.next();
     await type('sleep 2', 'rm done; sleep 2', 'touch done; sleep 2');
     expect(note.mock.calls).toEqual([
       ['goal', 'done exists.'],
@@ -225,6 +224,7 @@ describe('a lesson', () => {
     expect(view().solution).toEqual(['cp half done']);
 
     const erasing = await tinyTutor(repair({ solutions: [['cp /etc/hosts done']] })).open();
+    erasing.run.next();
     await erasing.type('rm /etc/hosts');
     const shown: unknown[] = [];
     await erasing.run.tick(() => shown.push(byKind(erasing.view()).setback));
@@ -298,6 +298,7 @@ describe('a lesson', () => {
     const tutor = tinyTutor(repair());
     const { run, type } = await tutor.open({ isRefused: () => true });
     expect([run.isRefused(), (await tutor.open()).run.isRefused()]).toEqual([true, false]);
+    run.next();
     await type('touch done');
     expect(run.isRefused()).toBe(false);
   });
@@ -313,24 +314,21 @@ describe('a sequence of tasks', () => {
     expect([run.cluster.clock().isPaused, view().holdsClock]).toEqual([false, undefined]);
   });
 
-  test("gives the expected cluster with the learner's files, and gives theirs back", async () => {
-    const { run, type, view } = await tinyTutor(sequence()).open();
-    await type('touch mine');
-    run.next();
-    await run.tick(() => {});
-    expect(byKind(view()).difference).toContain('one exists.');
-    expect(run.returnToOwnCluster()).toBeUndefined();
-    await run.takeExpectedCluster();
-    expect([await type('ls | xargs'), byKind(view()).difference, view().stepIndex]).toEqual([
-      'mine one\n',
-      undefined,
-      1,
+  test('keeps an experiment, the ticks and the variables for the next visit', async () => {
+    const tutor = tinyTutor(lessonOf([{ id: 'show', commands: ['echo a > a', 'touch b'] }, { id: 'end' }]));
+    const first = await tutor.open();
+    for (const line of ['echo a > a', 'IP=10', 'echo mine > a']) await first.type(line);
+    first.run.keep();
+    const second = await tutor.open();
+    expect([byKind(second.view()).experiment, await second.type('cat a')]).toEqual([expect.any(String), 'mine\n']);
+    expect(second.run.timeline.showOpenStep()).toEqual(['~/a.mine']);
+    second.run.keep();
+    const { run, type, view } = await tutor.open();
+    expect([view().progress, await type('cat a a.mine; echo $IP')]).toEqual([
+      [{ kind: 'ran' }, undefined],
+      'a\nmine\n10\n',
     ]);
-    await run.returnToOwnCluster();
-    expect([await type('ls | xargs'), run.returnToOwnCluster()]).toEqual(['mine\n', undefined]);
-    await run.takeExpectedCluster();
-    await run.restart();
-    expect(run.returnToOwnCluster()).toBeUndefined();
+    expect([run.timeline.bringBackExperiment(), await type('cat a')]).toEqual([true, 'mine\n']);
   });
 
   test.each([
@@ -352,11 +350,11 @@ describe('a sequence of tasks', () => {
     expect(view().text).not.toContain('This time');
   });
 
-  test('in a talk begins paused, and checks no premise', async () => {
+  test('in a talk begins paused, and has no timeline', async () => {
     const { run, view } = await tinyTutor(sequence()).open({ isTalk: true });
     run.next();
     await run.tick(() => {});
-    expect([run.cluster.clock().isPaused, byKind(view()).difference, run.prepareSolution()]).toEqual([
+    expect([run.cluster.clock().isPaused, byKind(view()).experiment, run.prepareSolution()]).toEqual([
       true,
       undefined,
       undefined,

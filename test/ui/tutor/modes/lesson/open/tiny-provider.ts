@@ -1,10 +1,12 @@
 /** The tutor's provider of lessons, with tiny lessons and files in memory. */
+
 import { onTestFinished, vi } from 'vitest';
 import { headOf, type WrittenLesson } from '../../../../../../src/lessons/format/lesson/lesson.ts';
 import { createRun } from '../../../../../../src/lessons/run/run.ts';
 import { attemptsIn } from '../../../../../../src/lessons/skills/attempt.ts';
 import { SKILLS_ASSET } from '../../../../../../src/lessons/skills/load-skills.ts';
 import { enter } from '../../../../../../src/lessons/start/prepare.ts';
+import { SharedSettings } from '../../../../../../src/shell/laptop/prompt/shared-settings.ts';
 import { openLesson } from '../../../../../../src/ui/tutor/modes/lesson/open/open-lesson.ts';
 import type { OpenLessonOptions } from '../../../../../../src/ui/tutor/modes/lesson/open/options.ts';
 import {
@@ -29,7 +31,12 @@ export function tinyTutor(...lessons: WrittenLesson[]) {
     now: () => new Date(clock.nowMs++).toISOString(),
     openShell: (_gateway, { shell }) => shell,
     begin: async (lesson, _seed, left) =>
-      createRun(lesson, enter(left?.world ?? bareWorld()), undefined, left?.lesson.run),
+      createRun(
+        lesson,
+        enter(left?.world ?? bareWorld(), { shared: new SharedSettings(left?.lesson.settings) }),
+        undefined,
+        left?.lesson.run,
+      ),
   };
   return {
     clock,

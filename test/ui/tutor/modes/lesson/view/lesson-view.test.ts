@@ -144,24 +144,6 @@ describe('a step', () => {
     expect(viewOf(run, 1, 'en', ['date'])).toMatchObject({ commands: ['date'], ranBefore: [] });
   });
 
-  test('offers the skipped commands whose objects are missing, until the lesson is solved', () => {
-    const lesson = tinyLesson([
-      { id: 'look', commands: ['ls'] },
-      { id: 'make', commands: ['kubectl run web'], creates: ['pod/web'] },
-      { id: 'task', commands: ['pwd'], goals: ['a'] },
-    ]);
-    expect(view(lesson, { stepIndex: 1 })).toMatchObject({
-      missing: ['pod/web'],
-      text: expect.stringMatching(/^Step/),
-    });
-    const { commands, text } = view(lesson, { stepIndex: 2 });
-    expect([commands, text]).toEqual([
-      ['kubectl run web', 'pwd'],
-      expect.stringMatching(/`pod\/web`.*\$ kubectl run web\n.*Step task/s),
-    ]);
-    expect(view(lesson, { stepIndex: 2, solved: ['a'] }).commands).toEqual(['pwd']);
-  });
-
   test('rounds the pause before the next hint up', () => {
     expect(view(repair(), {}, { hintInMs: () => 1_200 })).toMatchObject({ canHint: false, hintInSeconds: 2 });
   });

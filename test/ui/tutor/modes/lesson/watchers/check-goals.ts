@@ -1,13 +1,13 @@
-/** A tick of an open lesson without the setbacks and the premises, which run copies of the cluster. */
+/** A tick of an open lesson without the setbacks and the watch of the timeline, which run copies of the cluster. */
 
 import { vi } from 'vitest';
-import { PremiseWatch } from '../../../../../../src/lessons/run/premises/premise-watch.ts';
+import { TimelineWatch } from '../../../../../../src/lessons/run/timeline-watch.ts';
 import type { LessonRun } from '../../../../../../src/ui/tutor/modes/lesson/open/open-lesson.ts';
 import { SetbackWatch } from '../../../../../../src/ui/tutor/modes/lesson/watchers/setback-watch.ts';
 
 /** @returns whether the lesson has reported a change */
 export async function checkGoals(run: LessonRun | undefined): Promise<boolean> {
-  const aids = [vi.spyOn(SetbackWatch.prototype, 'tick'), vi.spyOn(PremiseWatch.prototype, 'tick')];
+  const aids = [vi.spyOn(SetbackWatch.prototype, 'tick'), vi.spyOn(TimelineWatch.prototype, 'tick')];
   for (const aid of aids) aid.mockResolvedValue();
   let hasChanged = false;
   // Each watcher gets its tick before this call returns.

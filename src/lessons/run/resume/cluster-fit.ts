@@ -18,7 +18,7 @@ const COMPARED_KINDS = [
 ];
 /** The content of these may differ in each cluster. */
 const NAMED_KINDS = ['nodes', 'namespaces', 'secrets', 'serviceaccounts'];
-/** The cluster chooses the values of these fields, or the learner does. A step that depends on a number of replicas has a premise for it. */
+/** The cluster chooses the values of these fields, or the learner does. */
 const CHOSEN_FIELDS = [
   'clusterIP',
   'clusterIPs',

@@ -2,8 +2,8 @@
 import type { Lesson } from '../../format/lesson/lesson.ts';
 import { releasedStepIds, stepIdsOf } from '../../format/lesson/step-after-edit.ts';
 import { hasGoals, lastTask, taskFor } from '../../format/lesson/tasks.ts';
+import { MET_GOAL } from '../../goals/goal-state.ts';
 import { AT_START, adaptedTo, type SavedRun, unsolved } from '../run-state.ts';
-import { MET } from './expected-cluster.ts';
 
 export interface RunAfterEdit {
   readonly run: SavedRun;
@@ -24,19 +24,17 @@ export function runAfterEdit(lesson: Lesson, saved: SavedRun): RunAfterEdit {
   const farthest = hasWork ? Math.min(state.farthest, lesson.steps.findLastIndex(hasGoals)) : state.farthest;
   const passed = lesson.steps.slice(0, farthest).flatMap(({ goals }) => goals);
   const added = passed.filter((goal) => !Object.hasOwn(saved.state.goals, goal));
-  // The premise of an earlier difference may be gone.
-  const standings = Object.entries(state.standings ?? {}).map(([id, { isBegun }]) => [id, { isBegun }]);
   return {
     run: {
       ...saved,
       stepIds,
+      done: undefined,
       state: {
         ...state,
         stepIndex: Math.min(state.stepIndex, farthest),
         farthest,
         solved: [...state.solved, ...added],
-        goals: { ...state.goals, ...Object.fromEntries(added.map((goal) => [goal, MET])) },
-        standings: Object.fromEntries(standings),
+        goals: { ...state.goals, ...Object.fromEntries(added.map((goal) => [goal, MET_GOAL])) },
       },
     },
     openStep: openStepOf(lesson, farthest, [...state.solved, ...added]),

@@ -1,57 +1,58 @@
-/** Makes the cluster that a step expects, and fits the learner's run to another cluster. */
+/** Plays a lesson's script up to a step, for a lesson that has no cluster for that step, and fits the learner's run to that cluster. */
+
 import { HOME } from '../../../shell/laptop/home/real-files.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { Lesson } from '../../format/lesson/lesson.ts';
 import { stepsBetween, tasksOf } from '../../format/lesson/tasks.ts';
 import { forgetting } from '../../goals/evidence.ts';
-import { type GoalState, unseen } from '../../goals/goal-state.ts';
+import { MET_GOAL } from '../../goals/goal-state.ts';
 import { enter } from '../../start/prepare.ts';
-import { type SavedRun, unsolved } from '../run-state.ts';
+import { isSlowly } from '../../texts/slowly.ts';
+import { premisesAt, settlePremises } from '../premises.ts';
+import type { ClusterMoment } from '../rewinds.ts';
+import { type KeptTimeline, type SavedRun, unsolved } from '../run-state.ts';
 import { followedCommandsAt, textCommandsAt } from '../script/demonstration.ts';
 import { playStep } from '../script/play-step.ts';
+import { momentOf, type Past, type TypedAt } from '../timeline/branch.ts';
 import { observedAt } from '../verdicts.ts';
-import { premisesAt, settlePremises } from './check-premises.ts';
 
-export const MET: GoalState = { ...unseen, since: 0, met: true, wasOpen: true };
-
-/**
- * Plays the steps before this one, and then adds the files that the learner has written.
- * @param world  the lesson's start, which becomes the expected cluster
- * @param own    the learner's cluster, which stays as it is
- */
-export async function playUpTo(lesson: Lesson, index: number, world: World, own: World): Promise<void> {
-  const atStart = filesOf(world);
-  await playStepsBefore(lesson, index, world);
-  copyFiles(own, world, (name, text) => text !== atStart.get(name)?.text);
+/** The past of a cluster in which the script was played. */
+export interface Played extends Past {
+  readonly timeline: KeptTimeline;
+  readonly settings: string;
 }
 
 /** @param world  the lesson's start, which becomes the cluster that this step expects */
-export async function playStepsBefore(lesson: Lesson, index: number, world: World): Promise<void> {
+export async function playStepsBefore(lesson: Lesson, index: number, world: World): Promise<Played> {
   const prepared = enter(world);
-  for (const step of stepsBetween(-1, index)) {
+  const commands: TypedAt[] = [];
+  const ends: Record<string, ClusterMoment> = {};
+  for (const [step, { id }] of lesson.steps.slice(0, index).entries()) {
     await settlePremises(world, lesson, premisesAt(lesson, step));
-    await playStep(prepared, lesson, step, followedCommandsAt(lesson, step));
+    let before = momentOf(world);
+    await playStep(prepared, lesson, step, followedCommandsAt(lesson, step), async ({ line }) => {
+      if (!isSlowly(line)) commands.push({ line, ...before });
+      before = momentOf(world);
+    });
+    ends[id] = momentOf(world);
   }
   await settlePremises(world, lesson, premisesAt(lesson, index));
+  return { commands, settings: prepared.shell.settings(), timeline: { start: momentOf(world), ends } };
 }
 
 /** Adds the learner's files without replacing any. After an edit of the lesson, nobody knows which of the others the learner has written. */
 export function addOwnFiles(world: World, own: World): void {
   const present = filesOf(world);
-  copyFiles(own, world, (name) => !present.has(name));
+  for (const [name, { mode, text }] of filesOf(own)) {
+    if (present.has(name)) continue;
+    const [host, path] = ['laptop', `${HOME}${name}`];
+    world.inject({ type: 'write-file', host, path, content: text });
+    world.inject({ type: 'set-file-status', host, path, kind: 'file', mode, uid: 0, gid: 0 });
+  }
 }
 
 function filesOf(world: World) {
   return enter(world.fork()).shell.home().content().files;
-}
-
-function copyFiles(from: World, to: World, isWanted: (name: string, text: string) => boolean): void {
-  for (const [name, { mode, text }] of filesOf(from)) {
-    if (!isWanted(name, text)) continue;
-    const [host, path] = ['laptop', `${HOME}${name}`];
-    to.inject({ type: 'write-file', host, path, content: text });
-    to.inject({ type: 'set-file-status', host, path, kind: 'file', mode, uid: 0, gid: 0 });
-  }
 }
 
 /**
@@ -68,6 +69,7 @@ export function runInOtherCluster(lesson: Lesson, { state, stepIds, typed, witne
     ...(stepIds && { stepIds }),
     typed,
     activity: { commands: [] },
+    done: [],
     witness: forgetting(
       witness,
       undecided.flatMap(({ ask }) => ask?.shownBy ?? []),
@@ -77,8 +79,7 @@ export function runInOtherCluster(lesson: Lesson, { state, stepIds, typed, witne
       ...state,
       farthest: stepIndex,
       solved,
-      goals: Object.fromEntries(solved.map((goal) => [goal, MET])),
-      standings: Object.fromEntries(earlier.map(({ id }) => [id, state.standings?.[id] ?? {}])),
+      goals: Object.fromEntries(solved.map((goal) => [goal, MET_GOAL])),
       overtaken: state.overtaken.filter((id) => !undecided.some((step) => step.id === id)),
       remarks: [],
       weak: [],
@@ -89,8 +90,8 @@ export function runInOtherCluster(lesson: Lesson, { state, stepIds, typed, witne
   };
 }
 
-/** The script has solved the tasks that the learner skipped, which counts as having seen their solutions. */
-export function withSkippedTasks(lesson: Lesson, run: SavedRun): SavedRun {
+/** The script has solved the tasks before the open step. @param isHelp  the learner has skipped them, which counts as having seen their solutions */
+export function withEarlierTasks(lesson: Lesson, run: SavedRun, isHelp: boolean): SavedRun {
   const { goals, isSolutionShown, solutionsShown = [], solved, stepIndex } = run.state;
   const skipped = tasksOf(lesson).filter(
     (task) => task.step < stepIndex && unsolved(Object.keys(task.goals), run.state).length > 0,
@@ -101,9 +102,11 @@ export function withSkippedTasks(lesson: Lesson, run: SavedRun): SavedRun {
     state: {
       ...run.state,
       solved: [...solved, ...open],
-      goals: { ...goals, ...Object.fromEntries(open.map((goal) => [goal, MET])) },
-      isSolutionShown: isSolutionShown || skipped.length > 0,
-      solutionsShown: [...solutionsShown, ...skipped.flatMap(({ stepId }) => stepId ?? [])],
+      goals: { ...goals, ...Object.fromEntries(open.map((goal) => [goal, MET_GOAL])) },
+      ...(isHelp && {
+        isSolutionShown: isSolutionShown || skipped.length > 0,
+        solutionsShown: [...solutionsShown, ...skipped.flatMap(({ stepId }) => stepId ?? [])],
+      }),
     },
   };
 }

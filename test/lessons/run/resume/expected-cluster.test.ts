@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import {
-  playUpTo,
+  addOwnFiles,
+  playStepsBefore,
   runInOtherCluster,
-  withSkippedTasks,
-} from '../../../../src/lessons/run/premises/expected-cluster.ts';
+  withEarlierTasks,
+} from '../../../../src/lessons/run/resume/expected-cluster.ts';
 import { AT_START, type RunState, type SavedRun } from '../../../../src/lessons/run/run-state.ts';
 import { runIn } from '../../../../src/lessons/start/unseen.ts';
 import { bareWorld, question, tinyLesson } from '../../tiny-lesson.ts';
@@ -22,14 +23,16 @@ const saved = (state: Partial<RunState>): SavedRun => ({
   witness: { evidence: {}, outcomes: {}, commands: [] },
 });
 
-test('the expected cluster has the work of the earlier steps, and the files that the learner has written', async () => {
+test('the expected cluster has the work of the earlier steps, and the learner’s new files', async () => {
   const start = bareWorld();
   await runIn(start, 'echo start > given; echo start > edited');
   const own = start.fork();
   await runIn(own, 'echo mine > edited; echo mine > new; chmod 700 new');
-  await playUpTo(lesson, 3, start, own);
+  const { commands, timeline } = await playStepsBefore(lesson, 3, start);
+  addOwnFiles(start, own);
+  expect([commands.length, Object.keys(timeline.ends)]).toEqual([3, ['early', 'first', 'bet']]);
   const { stdout } = await runIn(start, 'ls | xargs; cat given edited new; stat -c %a new');
-  expect(stdout).toBe('edited given new one\nscript\nmine\nmine\n700\n');
+  expect(stdout).toBe('edited given new one\nscript\nstart\nmine\n700\n');
 });
 
 test('in another cluster, the open step and all later ones begin anew, and answers and help stay', () => {
@@ -37,7 +40,6 @@ test('in another cluster, the open step and all later ones begin anew, and answe
   const run = saved({
     ...kept,
     ...{ farthest: 4, solved: ['one', 'two'], overtaken: ['early', 'bet'], remarks: ['a'], isMirrorDeleted: true },
-    standings: { first: { isBegun: true }, second: { isBegun: true } },
   });
   const witness = {
     evidence: {},
@@ -48,12 +50,12 @@ test('in another cluster, the open step and all later ones begin anew, and answe
     stepIds: ['early'],
     typed: ['ls'],
     activity: { commands: [] },
+    done: [],
     witness: { evidence: {}, outcomes: { early: 'x' }, commands: ['echo bet'] },
     state: {
       ...AT_START,
       ...kept,
       ...{ farthest: 3, solved: ['one'], goals: { one: MET }, overtaken: ['early'], shortCutRemarks: [] },
-      standings: { early: {}, first: { isBegun: true }, bet: {} },
     },
   });
 });
@@ -67,5 +69,5 @@ test.each<[Partial<RunState>, Partial<RunState>]>([
   ],
   [{ stepIndex: 3 }, { solved: ['one'], goals: { one: MET }, isSolutionShown: true, solutionsShown: ['first'] }],
 ])('an earlier task that the script has solved counts as a solution that was shown: %j', (state, expected) => {
-  expect(withSkippedTasks(lesson, saved(state)).state).toMatchObject(expected);
+  expect(withEarlierTasks(lesson, saved(state), true).state).toMatchObject(expected);
 });

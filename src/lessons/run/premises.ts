@@ -1,11 +1,11 @@
-/** Checks what a step assumes. The tutor and `verify` both ask here. */
-import type { World } from '../../../sim/cluster/world.ts';
-import type { Lesson } from '../../format/lesson/lesson.ts';
-import { solutionAt } from '../../format/lesson/tasks.ts';
-import { isPassive, type Premise } from '../../format/task/goal.ts';
-import { predicatesOf } from '../../goals/goal-check.ts';
-import { check } from '../../goals/goals.ts';
-import { letPass } from '../../start/unseen.ts';
+/** Checks what a step assumes. `verify` proves it, and the tutor notices when time has ended it. */
+import type { World } from '../../sim/cluster/world.ts';
+import type { Lesson } from '../format/lesson/lesson.ts';
+import { solutionAt } from '../format/lesson/tasks.ts';
+import type { Premise } from '../format/task/goal.ts';
+import { predicatesOf } from '../goals/goal-check.ts';
+import { check } from '../goals/goals.ts';
+import { letPass } from '../start/unseen.ts';
 
 /** A quick reader opens a step before the last command has taken effect. A premise that comes true within this time is not false. */
 const SETTLING_SECONDS = 20;
@@ -19,11 +19,6 @@ export function premisesAt({ steps }: Lesson, index: number): readonly string[] 
 /** @returns those that the next step assumes too, so that they hold during this step's work as well */
 export function lastingPremisesAt(lesson: Lesson, index: number): readonly string[] {
   return premisesAt(lesson, index).filter((name) => premisesAt(lesson, index + 1).includes(name));
-}
-
-/** @returns those that only the next step assumes. This step's work may be what makes them true */
-export function newPremisesAfter(lesson: Lesson, index: number): readonly string[] {
-  return premisesAt(lesson, index + 1).filter((name) => !premisesAt(lesson, index).includes(name));
 }
 
 /** @returns the first of these premises that is false now */
@@ -51,12 +46,6 @@ export async function settlePremises(
     if (name === undefined || waited >= SETTLING_SECONDS) return name;
     await letPass(world, SECONDS_BETWEEN_CHECKS);
   }
-}
-
-/** True if checking the premise costs a copy of the cluster. */
-export function premiseSendsRequests(lesson: Lesson, name: string): boolean {
-  const { holds, not } = premiseNamed(lesson, name);
-  return ![...holds, ...not].every(isPassive);
 }
 
 /** True if the task of this step is to wait, so that its goals are met without a change. */

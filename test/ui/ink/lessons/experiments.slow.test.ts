@@ -1,4 +1,4 @@
-/** A step says when the learner's cluster is not the one that it expects, and Enter gives that one. */
+/** A change at a step that shows something is marked as an experiment, and Enter returns to the lesson. The pack has premises, as those of older releases do. */
 
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -86,7 +86,7 @@ async function open(language: Language = 'en', environment = {}): Promise<OpenTu
 /** Lets the tutor check the cluster a few times. */
 const aWhile = () => new Promise((resolve) => setTimeout(resolve, 1_500));
 const stepOf = ({ tutor }: OpenTutor) => tutor.model().step;
-const DIFFERS = 'Your cluster took another course. This step assumes: Two pods run.';
+const EXPERIMENT = 'Your own experiment.';
 
 async function followTo(screen: OpenTutor, step: 'bet' | 'mark' | 'scale' | 'timer'): Promise<void> {
   await screen.run(CREATE);
@@ -101,59 +101,47 @@ async function followTo(screen: OpenTutor, step: 'bet' | 'mark' | 'scale' | 'tim
   if (step === 'mark') await screen.run('next');
 }
 
-test('a quick reader who follows the steps is never told that the cluster differs', VARIATION, async () => {
-  const screen = await open();
-  await followTo(screen, 'scale');
-  await aWhile();
-  expect(stepOf(screen)).toBe('command');
-  await screen.run(SCALE);
-  await screen.sees(/[✓✗] /);
-  await aWhile();
-  expect(stepOf(screen)).toBe('read');
-  await screen.run('back');
-  await aWhile();
-  expect(screen.screen()).not.toContain('another course');
-});
+test(
+  'a quick reader who follows the steps makes no experiment, and back shows the earlier cluster',
+  VARIATION,
+  async () => {
+    const screen = await open();
+    await followTo(screen, 'timer');
+    await aWhile();
+    expect(stepOf(screen)).toBe('read');
+    await screen.run('back');
+    await screen.run('back');
+    await screen.run('kubectl get deployments');
+    expect(screen.screen()).toMatch(/web +\d\/2/);
+    expect(screen.screen()).not.toContain(EXPERIMENT);
+  },
+);
 
-test('Enter gives the expected cluster with the files of the learner, and undo gives theirs back', async () => {
+test('Enter returns to the lesson with the texts and the output of the learner, and undo brings the experiment back', async () => {
   const screen = await open();
   await followTo(screen, 'bet');
-  await screen.run('echo mine > notes.txt; echo edited > plan.txt; kubectl create configmap own');
-  await screen.run('kubectl delete deployment web');
-  await screen.sees(DIFFERS);
-  await screen.run('kubectl get configmap own');
-  expect(screen.screen()).toMatch(/own +0/);
-  await screen.run('');
-  expect(screen.screen()).toContain('with your files');
+  await screen.run('echo mine > notes.txt');
   expect(stepOf(screen)).toBe('question');
-  await screen.run('cat notes.txt plan.txt | xargs; kubectl get deployments,configmaps -o name | xargs');
-  expect(screen.screen()).toMatch(/mine edited\s+deployment.apps\/web configmap\/kube-root-ca.crt *\n/);
+  await screen.run('echo edited > plan.txt; kubectl delete deployment web');
+  expect(screen.screen()).toContain(EXPERIMENT);
+  await screen.run('');
+  expect(screen.screen()).toMatch(/"web" deleted.*plan.txt.mine/s);
+  expect(stepOf(screen)).toBe('question');
+  await screen.run('cat notes.txt plan.txt* | xargs; kubectl get deployments -o name');
+  expect(screen.screen()).toMatch(/mine given edited\s+deployment.apps\/web/);
   await screen.run('undo');
-  await screen.sees(DIFFERS);
-  await screen.run('undo');
+  await screen.run('kubectl get deployments');
+  expect(screen.screen()).toMatch(/No resources found.*Your own experiment/s);
+  await screen.run('');
   await screen.sees('Type 1–2');
-  await screen.run('kubectl get deployments,configmaps -o name | xargs');
-  expect(screen.screen()).toContain('deployment.apps/web configmap/kube-root-ca.crt configmap/own');
 });
 
-test('a bet whose experiment ran in another cluster gets no mark', VARIATION, async () => {
+test('a bet is marked only by the lesson’s own command', async () => {
   const screen = await open();
   await followTo(screen, 'scale');
   await screen.run('kubectl create configmap done');
-  await screen.sees(DIFFERS);
   await screen.run(SCALE);
-  await screen.run('next');
-  await screen.sees('Your bet gets no mark, because your cluster took another course');
-  expect(screen.screen()).toContain('How many pods stay?');
   expect(screen.screen()).not.toMatch(/[✓✗]/);
-});
-
-test('a bet gets its mark in the expected cluster, also after a detour', async () => {
-  const screen = await open();
-  await followTo(screen, 'scale');
-  await screen.run('kubectl create configmap done');
-  await screen.sees(DIFFERS);
-  await screen.run(SCALE);
   await screen.run('');
   expect(screen.screen()).toContain(`▸ ${SCALE}`);
   await screen.run(SCALE);
@@ -174,38 +162,29 @@ test('only a line that makes the requests of the command gets its tick and the m
   expect(stepOf(screen)).toBe('read');
 });
 
-test('a bet whose experiment was skipped gets no mark', VARIATION, async () => {
+test('a command that was skipped is run by the lesson, and its bet gets no mark', VARIATION, async () => {
   const screen = await open();
   await followTo(screen, 'scale');
   await screen.run('next');
   await screen.sees('Your bet gets no mark, because its result was not shown');
-  await screen.sees('This step assumes: One pod is wanted.');
-  expect(screen.screen()).not.toMatch(/[✓✗]/);
+  await screen.run('kubectl get deployments');
+  expect(screen.screen()).toMatch(/web +\d\/1/);
 });
 
-test('a task that is met before the learner has acted is offered again', VARIATION, async () => {
+test('the next task is open, although an experiment has met its goal', VARIATION, async () => {
   const screen = await open();
   await followTo(screen, 'timer');
   await screen.run('kubectl create configmap done');
   await screen.run('next');
-  await screen.sees('Your cluster is ahead of the lesson');
-  expect(screen.screen()).not.toContain('Goal met');
-  await screen.run('');
   await aWhile();
   expect(stepOf(screen)).toBe('task');
+  await screen.run('kubectl scale deployment web --replicas=3');
   await screen.run('kubectl create configmap done');
   await screen.sees('✓ Goal met');
-});
-
-test('a premise that the next step shares is watched during a task', VARIATION, async () => {
-  const screen = await open();
-  await followTo(screen, 'mark');
-  await screen.run('kubectl create configmap other');
-  await screen.run('kubectl scale deployment web --replicas=3');
-  await screen.sees('This step assumes: One pod is wanted.');
-  await screen.run('undo');
-  await aWhile();
-  expect(stepOf(screen)).toBe('task');
+  await screen.run('');
+  expect(screen.screen()).toContain("build on the lesson's own solution");
+  await screen.run('kubectl get deployments');
+  expect(screen.screen()).toMatch(/web +1\/1/);
 });
 
 test('the script solves a skipped task, which counts as help', VARIATION, async () => {
@@ -213,11 +192,10 @@ test('the script solves a skipped task, which counts as help', VARIATION, async 
   await followTo(screen, 'mark');
   await screen.run('next');
   await screen.run('next');
-  await screen.sees('This step assumes: The ConfigMap done');
-  await screen.run('');
+  await screen.sees('the part that you skipped');
   await screen.run('kubectl create configmap more');
-  await screen.sees('✓ ');
-  expect(screen.tutor.run).toMatchObject({ attempt: { outcome: 'solution' } });
+  await screen.sees('✓ Solved');
+  expect(screen.tutor.run?.attempt?.outcome).toBe('solution');
 });
 
 test('the clock stands while a step about a timer is read, and runs for a command and after a repair', async () => {
@@ -238,7 +216,7 @@ test('the clock stands while a step about a timer is read, and runs for a comman
   expect(screen.tutor.cluster.clock().isPaused).toBe(false);
 });
 
-test('a lesson that is opened again remembers that the work of its step has begun', VARIATION, async () => {
+test('a lesson that is opened again does not offer a command that has run', VARIATION, async () => {
   const environment = { XDG_STATE_HOME: mkdtempSync(join(tmpdir(), 'k8sd-premises-')) };
   const first = await open('en', environment);
   await followTo(first, 'scale');
@@ -248,5 +226,5 @@ test('a lesson that is opened again remembers that the work of its step has begu
   const second = await open('es', environment);
   await aWhile();
   expect(second.screen()).toContain('Scale down.');
-  expect(second.screen()).not.toContain('otro camino');
+  expect(stepOf(second)).toBe('read');
 });
