@@ -27,17 +27,15 @@ changeLog:
   - { en: "11:10 node-2: leftover files of the old network plugin renamed", es: "11:10 node-2: renombrados los archivos sobrantes del plugin de red antiguo" }
   - { en: "11:12 labels: restarted (it prints the parcel labels; the printer is connected to node-2)", es: "11:12 labels: reiniciado (imprime las etiquetas de los paquetes; la impresora está conectada a node-2)" }
 steps:
-  - { id: look, premise: unplugged, show: [cluster, shell] }
-  - { id: predict, premise: unplugged, ask: { options: [both, host, none], answer: host, observeAt: evidence, shownBy: ["on-the-host 1/1 Running"] } }
-  - { id: evidence, premise: unplugged }
-  - { id: suspect, premise: unplugged, ask: { options: [kubelet, runtime, cable], answer: runtime, evidence: ["cni plugin not initialized", "NetworkPluginNotReady"], observeAt: fix } }
+  - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [both, host, none], answer: host, observeAt: evidence, shownBy: ["on-the-host 1/1 Running"] } }
+  - { id: evidence }
+  - { id: suspect, ask: { options: [kubelet, runtime, cable], answer: runtime, evidence: ["cni plugin not initialized", "NetworkPluginNotReady"], observeAt: fix } }
   - { id: fix, goals: [nodes, reachable] }
   - { id: debrief, picture: [close-up/pod-network, pod/client, service/labels] }
 goals:
   nodes: { nodesReady: 4, stableFor: 5s }
   reachable: { reach: { from: pod/client, to: "http://labels/", status: 200 }, stableFor: 5s }
-premises:
-  unplugged: { like: { target: node/node-2, has: { status: { conditions: [{ type: Ready, status: "False" }] } } } }
 forbid: [{ deleted: service/labels }]
 shortCuts: { impostor: refuse }
 hints:

@@ -34,41 +34,22 @@ world:
         kubectl get deployment web -o yaml | sed 's/nginx:1.27/nginx:1.29/' > copy.yaml
 picture: [close-up/api-server, deployment/web]
 requests: visitor
-premises:
-  serving: { process: { process: cp-1/kube-apiserver }, and: [{ etcdHealthy: 1 }] }
-  website: { exists: deployment/web, and: [{ process: { process: cp-1/kube-controller-manager } }] }
-  no-role:
-    exists: serviceaccount/robot
-    and: [{ canI: { as: "system:serviceaccount:default:robot", verb: create, resource: deployments.apps, namespace: default, allowed: false } }]
-  unsent:
-    like: { target: deployment/web, has: { spec: { replicas: 4, template: { spec: { containers: [{ image: "nginx:1.27" }] } } } } }
-    and: [{ file: { host: laptop, path: /root/copy.yaml, has: "resourceVersion:" } }]
-  configured:
-    like:
-      target: validatingwebhookconfiguration/guard
-      has: { webhooks: [{ failurePolicy: Fail, namespaceSelector: { matchExpressions: [{ operator: NotIn, values: [guard] }] } }] }
-    and: [{ exists: deployment/guard/guard }]
-    not: [{ object: { target: validatingwebhookconfiguration/guard, path: "webhooks[0].namespaceSelector", has: default } }]
-  no-tea: { not: [{ exists: pod/tea }] }
-  stopped: { object: { target: deployment/guard/guard, path: spec.replicas, equals: "0" }, and: [{ exists: namespace/lab }] }
 steps:
-  - { id: write, premise: [serving, website], slowly: true, goals: [scaled], solution: ["kubectl scale deployment web --replicas=4"] }
-  - { id: which-error, premise: [serving, no-role], ask: { options: [unauthorized, forbidden, invalid], answer: forbidden, observeAt: three-users, shownBy: ["cannot create resource"] } }
-  - { id: three-users, premise: [serving, no-role] }
-  - { id: old-copy, premise: [serving, unsent], ask: { options: [wins, merged, refused], answer: refused, observeAt: conflict, shownBy: ["the object has been modified"] } }
+  - { id: write, slowly: true, goals: [scaled], solution: ["kubectl scale deployment web --replicas=4"] }
+  - { id: which-error, ask: { options: [unauthorized, forbidden, invalid], answer: forbidden, observeAt: three-users, shownBy: ["cannot create resource"] } }
+  - { id: three-users }
+  - { id: old-copy, ask: { options: [wins, merged, refused], answer: refused, observeAt: conflict, shownBy: ["the object has been modified"] } }
   - id: conflict
-    premise: [serving, website, unsent]
     goals: [both]
     solution: ["kubectl set image deployment web nginx=nginx:1.29"]
     decoys:
       - ["kubectl apply -f copy.yaml"]
       - ["grep -v ' resourceVersion:' copy.yaml | kubectl replace -f -"]
       - ["kubectl patch deployment web -p 'spec: {template: {spec: {containers: [{name: hers, image: nginx:1.29, command: [sleep, infinity]}]}}}'"]
-  - { id: webhook, introduces: [admission], premise: [serving, configured, guarding], slowly: true }
-  - { id: no-answer, premise: [serving, configured], ask: { options: [unchecked, pending, refused], answer: refused, observeAt: harmless, shownBy: ["failed calling webhook"] } }
-  - { id: harmless, picture: [close-up/api-server, deployment/guard/guard], premise: [serving, website, configured, no-tea] }
+  - { id: webhook, introduces: [admission], slowly: true }
+  - { id: no-answer, ask: { options: [unchecked, pending, refused], answer: refused, observeAt: harmless, shownBy: ["failed calling webhook"] } }
+  - { id: harmless, picture: [close-up/api-server, deployment/guard/guard] }
   - id: lab
-    premise: [serving, configured, stopped]
     goals: [guarding, exempt]
     solution:
       - "kubectl scale deployment guard -n guard --replicas=1"

@@ -35,19 +35,14 @@ picture: [close-up/api-server]
 marks:
   - { at: kube-apiserver, goal: writable, en: certificates have expired, es: certificados caducados }
   - { at: kube-controller-manager, goal: works, en: has the old certificate, es: usa el certificado viejo }
-premises:
-  expired: { succeeds: "kubectl get --raw /version 2>&1 | grep -q 'certificate has expired'" }
-  unknown: { succeeds: "kubectl get nodes --insecure-skip-tls-verify 2>&1 | grep -q 'must be logged in'" }
-  website: { containers: { pods: default/web-, count: 2 }, and: [{ reach: { from: laptop, to: "http://node-1:30080/", status: 200 } }] }
-  installed: { exists: deployment/web, and: [{ process: { process: cp-1/kubelet } }] }
 steps:
-  - { id: look, show: [shell], premise: expired }
-  - { id: predict, premise: [expired, website], ask: { options: [down, serving, soon], answer: serving, observeAt: evidence, shownBy: ["Welcome to nginx!"] } }
-  - { id: evidence, premise: [expired, website] }
-  - { id: own, premise: [expired, unknown], ask: { options: [works, unauthorized, forbidden], answer: unauthorized, observeAt: skip-check, shownBy: ["must be logged in"] } }
-  - { id: skip-check, premise: unknown }
-  - { id: renew, premise: unknown }
-  - { id: prove, premise: installed, goals: [writable, works] }
+  - { id: look, show: [shell] }
+  - { id: predict, ask: { options: [down, serving, soon], answer: serving, observeAt: evidence, shownBy: ["Welcome to nginx!"] } }
+  - { id: evidence }
+  - { id: own, ask: { options: [works, unauthorized, forbidden], answer: unauthorized, observeAt: skip-check, shownBy: ["must be logged in"] } }
+  - { id: skip-check }
+  - { id: renew }
+  - { id: prove, goals: [writable, works] }
   - { id: debrief }
 goals:
   writable:

@@ -28,13 +28,9 @@ marks: { at: validatingwebhookconfiguration/guard, en: webhook guard blocks its 
 changeLog:
   - { en: "10:05 guard: routine restart", es: "10:05 guard: reinicio de rutina" }
   - { en: "10:15 web: scaled from two pods to four", es: "10:15 web: escalado de dos pods a cuatro" }
-premises:
-  missing: { objects: { kind: pods, selector: app=web, count: 2 } }
-  four: { object: { target: deployment/web, path: spec.replicas, equals: "4" } }
-  installed: { exists: deployment/guard/guard }
 steps:
-  - { id: look, show: [cluster, shell], premise: [four, missing] }
-  - { id: fix, premise: [four, installed], goals: [web, guard] }
+  - { id: look, show: [cluster, shell] }
+  - { id: fix, goals: [web, guard] }
   - { id: debrief }
 goals:
   web: { podsReady: { namespace: default, selector: app=web, count: 4, of: deployment/web }, stableFor: 5s }

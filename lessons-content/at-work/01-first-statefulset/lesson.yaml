@@ -20,36 +20,26 @@ world:
       cafe/till:1.0: { listens: [80], readyAfter: 2s, stopsAfter: 3s, size: 5M, logs: [keeping sales in /data] }
   files: [till.yaml, tills.yaml]
 picture: [statefulset/till]
-premises:
-  three: { like: { target: statefulset/till, has: { spec: { replicas: 3 } } } }
-  open: { like: { target: statefulset/till, ready: true, has: { spec: { replicas: 3 } } } }
-  sale: { succeeds: "kubectl exec till-1 -- grep -q teas /data/sales" }
-  named: { object: { target: service/tills, path: spec.clusterIP, equals: None } }
-  one: { like: { target: statefulset/till, has: { spec: { replicas: 1 } } }, and: [{ exists: pvc/data-till-1 }, { exists: pvc/data-till-2 }] }
-  two: { like: { target: statefulset/till, has: { spec: { replicas: 2 } } } }
-  disks: { objects: { kind: persistentvolumeclaims, names: [data-till-0, data-till-1, data-till-2] } }
 steps:
   - { id: open, creates: [statefulset/till] }
-  - { id: order, premise: three }
-  - { id: claims, premise: open, picture: [statefulset/till, volumes] }
-  - { id: sell, premise: open, ask: { options: [same, empty, next], answer: same, observeAt: replace, shownBy: [2 teas] } }
-  - { id: replace, premise: [open, sale] }
-  - { id: headless, premise: open, picture: [dns, service/tills, statefulset/till, addresses], creates: [service/tills] }
-  - { id: call, premise: [open, named], controls: [pods/app=till] }
+  - { id: order }
+  - { id: claims, picture: [statefulset/till, volumes] }
+  - { id: sell, ask: { options: [same, empty, next], answer: same, observeAt: replace, shownBy: [2 teas] } }
+  - { id: replace }
+  - { id: headless, picture: [dns, service/tills, statefulset/till, addresses], creates: [service/tills] }
+  - { id: call, controls: [pods/app=till] }
   - id: evening
-    premise: [open, sale]
     picture: [statefulset/till, volumes]
     controls: []
     ask: { options: [stay, go, used], answer: stay, observeAt: shrink, shownBy: [data-till-2] }
-  - { id: shrink, premise: open }
+  - { id: shrink }
   - id: morning
-    premise: one
     goals: [back]
     solution: ["kubectl scale statefulset till --replicas=2"]
     decoys:
       - ["kubectl scale statefulset till --replicas=3"]
       - ["kubectl delete pvc data-till-1", "kubectl scale statefulset till --replicas=2"]
-  - { id: retire, premise: [two, disks], goals: [freed] }
+  - { id: retire, goals: [freed] }
   - { id: debrief }
 goals:
   back:

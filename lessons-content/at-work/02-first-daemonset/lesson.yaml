@@ -29,23 +29,13 @@ world:
     - { at: 2s, run: "ssh cp-1 kubeadm token create --ttl 0 --print-join-command | ssh node-3 'cat > /root/join-command'" }
     - { at: 5s, run: "kubectl apply -f web.yaml; kubectl rollout status deployment/web" }
 picture: [daemonset/monitor, deployment/web, nodes]
-premises:
-  monitor: { like: { target: daemonset/monitor, ready: true } }
-  outside: { exists: node/node-1, not: [{ exists: node/node-3 }] }
-  joined: { objects: { kind: pods, selector: app=monitor, where: { spec: { nodeName: node-3 } }, count: 1 } }
-  guarded: { like: { target: node/cp-1, has: { spec: { taints: [{ key: node-role.kubernetes.io/control-plane, effect: NoSchedule }] } } } }
-  skipped: { objects: { kind: pods, selector: app=monitor, where: { spec: { nodeName: cp-1 } }, count: 0 } }
-  reserved: { like: { target: node/node-3, has: { spec: { taints: [{ key: kitchen, effect: NoSchedule }] } } } }
-  nowhere: { like: { target: daemonset/printer, has: { spec: { template: { spec: { nodeSelector: { has: printer } } } }, status: { desiredNumberScheduled: 0 } } } }
-  labelled: { like: { target: node/node-1, has: { metadata: { labels: { has: printer } } } } }
 steps:
   - { id: see, creates: [daemonset/monitor] }
-  - { id: count, premise: monitor, controls: [pods/app=monitor] }
-  - { id: predict, premise: [monitor, outside], controls: [], ask: { options: [none, monitor, both], answer: monitor, observeAt: join } }
-  - { id: join, premise: monitor }
-  - { id: taint, premise: [joined, guarded, skipped], picture: [daemonset/monitor, nodes, taints] }
+  - { id: count, controls: [pods/app=monitor] }
+  - { id: predict, controls: [], ask: { options: [none, monitor, both], answer: monitor, observeAt: join } }
+  - { id: join }
+  - { id: taint, picture: [daemonset/monitor, nodes, taints] }
   - id: tolerate
-    premise: guarded
     goals: [everywhere]
     solution:
       - |-
@@ -58,11 +48,11 @@ steps:
     decoys:
       - ["kubectl taint node cp-1 node-role.kubernetes.io/control-plane-"]
       - ["echo '      tolerations: [{ key: control-plane, operator: Exists }]' >> monitor.yaml", "kubectl apply -f monitor.yaml"]
-  - { id: guess, premise: joined, ask: { options: [stays, goes, moves], answer: stays, observeAt: reserve } }
-  - { id: reserve, premise: joined }
-  - { id: select, premise: [reserved, nowhere], picture: [daemonset/printer, nodes, taints] }
+  - { id: guess, ask: { options: [stays, goes, moves], answer: stays, observeAt: reserve } }
+  - { id: reserve }
+  - { id: select, picture: [daemonset/printer, nodes, taints] }
   - { id: label }
-  - { id: kitchen, premise: [reserved, labelled], goals: [printing] }
+  - { id: kitchen, goals: [printing] }
   - { id: debrief }
 goals:
   everywhere:

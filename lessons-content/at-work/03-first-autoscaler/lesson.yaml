@@ -30,32 +30,24 @@ premises:
     like: { target: hpa/menu, has: { spec: { scaleTargetRef: { name: menu }, minReplicas: 1, maxReplicas: 6, behavior: null, metrics: [{ resource: { name: cpu, target: { averageUtilization: 50 } } }] } } }
     and:
       - { like: { target: deployment/menu, has: { spec: { replicas: { $atLeast: 1 }, template: { spec: { containers: [{ resources: { requests: { cpu: 200m } } }] } } } } } }
-  one: { object: { target: deployment/menu, path: spec.replicas, equals: "1" } }
-  busy: { exists: pod/crowd }
-  four: { object: { target: deployment/menu, path: spec.replicas, equals: "4" } }
   quiet: { objects: { kind: pods, where: { metadata: { name: crowd } }, count: 0 } }
-  unsized:
-    like: { target: deployment/web, has: { spec: { template: { spec: { containers: [{ resources: { requests: null, limits: null } }] } } } } }
-    and: [{ exists: hpa/web }]
-  concert: { exists: pod/fans, and: [{ exists: hpa/web }] }
 steps:
   - { id: see }
   - { id: create, picture: [service/menu, hpa/menu], creates: [hpa/menu] }
-  - { id: count, premise: [scaled, one], ask: { options: [two, four, six], answer: four, observeAt: rush, shownBy: ["4/4"] } }
-  - { id: rush, premise: [scaled, one], picture: [pod/crowd, service/menu, hpa/menu] }
-  - { id: share, premise: [scaled, busy, four] }
-  - { id: owner, premise: [scaled, busy], controls: [deployment/menu] }
-  - { id: after, premise: [scaled, busy, four], controls: [], ask: { options: [none, one, four], answer: four, observeAt: leave } }
-  - { id: leave, premise: [scaled, four] }
+  - { id: count, ask: { options: [two, four, six], answer: four, observeAt: rush, shownBy: ["4/4"] } }
+  - { id: rush, picture: [pod/crowd, service/menu, hpa/menu] }
+  - { id: share }
+  - { id: owner, controls: [deployment/menu] }
+  - { id: after, controls: [], ask: { options: [none, one, four], answer: four, observeAt: leave } }
+  - { id: leave }
   - { id: later, premise: [scaled, quiet], picture: [service/menu, hpa/menu], holdClock: true }
   - id: own
     picture: [service/web, hpa/web]
     goals: [autoscaled]
     solution: ["kubectl autoscale deployment web --cpu=60% --min=1 --max=4"]
     decoys: [["kubectl scale deployment web --replicas=4"], ["kubectl autoscale deployment web --min=1 --max=4"]]
-  - { id: concert, premise: unsized, picture: [pod/fans, service/web, hpa/web] }
+  - { id: concert, picture: [pod/fans, service/web, hpa/web] }
   - id: fix
-    premise: concert
     goals: [sized, free, follows]
     marks: { at: deployment/web, goal: sized, en: no CPU request, es: sin request de CPU }
   - { id: debrief }

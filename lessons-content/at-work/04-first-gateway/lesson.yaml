@@ -24,38 +24,26 @@ world:
   breaks:
     - { at: 0s, run: "echo '192.168.56.240 cafe.example cakes.example' >> /etc/hosts; kubectl label namespace default door=open" }
 picture: [pod/visitor, ingress/web, service/web]
-premises:
-  old: { exists: ingress/web, and: [{ exists: service/web }] }
-  door: { exists: gateway/door }
-  unrouted: { objects: { kind: httproutes, count: 0 } }
-  routed: { like: { target: httproute/web, has: { status: { parents: [{ conditions: [{ type: Accepted, status: "True" }, { type: ResolvedRefs, status: "True" }] }] } } } }
-  closed: { like: { target: gateway/door, has: { spec: { listeners: [{ allowedRoutes: { namespaces: { from: Same } } }] } } } }
-  asked: { exists: httproute/bakery/cakes }
-  shared: { like: { target: gateway/door, has: { spec: { listeners: [{ allowedRoutes: { namespaces: { from: Selector } } }] } } } }
-  visited: { succeeds: "kubectl logs visitor --tail=1 && ! kubectl logs visitor | grep -q failed" }
-  served: { exists: ingress/bakery/cakes, and: [{ succeeds: "kubectl logs -n bakery customer --tail=1 && ! kubectl logs -n bakery customer | grep -q failed" }] }
 steps:
-  - { id: see, premise: old }
+  - { id: see }
   - { id: roles, picture: [pod/visitor, ingress/web, gateway/door, httproute/web, service/web] }
   - { id: gateway, creates: [gateway/door] }
-  - { id: route, premise: door }
-  - { id: twice, premise: [old, door, unrouted], ask: { options: [refused, errors, served], answer: served, observeAt: attach } }
-  - { id: attach, premise: [old, door], creates: [httproute/web] }
+  - { id: route }
+  - { id: twice, ask: { options: [refused, errors, served], answer: served, observeAt: attach } }
+  - { id: attach, creates: [httproute/web] }
   - id: switch
-    premise: [routed, visited]
     controls:
       - { at: httproute/web, en: Status, es: Estado, run: "kubectl describe httproute web | grep Reason" }
     goals: [switched]
     solution: ["kubectl delete ingress web"]
     decoys: [["kubectl delete httproute web"], ["kubectl delete gateway door", "kubectl delete ingress web"]]
   - id: foreign
-    premise: closed
     picture: [pod/bakery/customer, ingress/bakery/cakes, gateway/door, httproute/bakery/cakes, service/bakery/cakes]
     controls: []
     ask: { options: [attached, error, ignored], answer: ignored, observeAt: sam, shownBy: [NotAllowedByListeners] }
-  - { id: sam, premise: [closed, served], creates: [httproute/bakery/cakes] }
-  - { id: allow, premise: asked }
-  - { id: move, premise: [routed, asked, shared, served], goals: [accepted, moved] }
+  - { id: sam, creates: [httproute/bakery/cakes] }
+  - { id: allow }
+  - { id: move, goals: [accepted, moved] }
   - { id: debrief }
 goals:
   switched:

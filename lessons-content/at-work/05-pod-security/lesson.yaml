@@ -19,30 +19,18 @@ world:
       cafe/menu:1.0: { user: 1000, listens: [5000], logs: [listening on port 5000], http: { /: "espresso, tea, cake\n" } }
   manifests: [menu.yaml, web.yaml, toolbox.yaml]
 picture: [namespace/default, security]
-premises:
-  toolbox: { like: { target: pod/toolbox, ready: true } }
-  old:
-    like: { target: deployment/web, has: { spec: { template: { spec: { containers: [{ securityContext: null }] } } } } }
-    and: [{ podsReady: { selector: app=web, count: 1, of: deployment/web } }]
-  open: { exists: namespace/default, not: [{ like: { target: namespace/default, has: { metadata: { labels: { pod-security.kubernetes.io/enforce: { $any: [baseline, restricted] } } } } } }] }
-  warns: { like: { target: namespace/default, has: { metadata: { labels: { pod-security.kubernetes.io/warn: restricted } } } } }
-  enforces: { like: { target: namespace/default, has: { metadata: { labels: { pod-security.kubernetes.io/enforce: restricted } } } } }
-  refused: { object: { target: deployment/web, path: "status.conditions[type=ReplicaFailure].status", equals: "True" } }
-  stuck: { exists: deployment/web, not: [{ like: { target: deployment/web, has: { spec: { template: { spec: { containers: [{ image: { $has: unprivileged } }] } } } }, ready: true } }] }
 steps:
-  - { id: see, premise: toolbox, picture: [namespace/default] }
-  - { id: levels, premise: [toolbox, old], picture: [namespace/default, security] }
-  - { id: warn, premise: open }
+  - { id: see, picture: [namespace/default] }
+  - { id: levels, picture: [namespace/default, security] }
+  - { id: warn }
   - id: warned
-    premise: [warns, open, old]
     controls: [{ at: deployment/web, en: Restart, es: Reiniciar, run: kubectl rollout restart deployment web }]
-  - { id: preview, premise: [open, old, toolbox], controls: [], ask: { options: [stopped, stay, label], answer: stay, observeAt: enforce, shownBy: [Running] } }
-  - { id: enforce, premise: [old, toolbox] }
-  - { id: bare, premise: [enforces, old], ask: { options: [error, pending, none], answer: none, observeAt: restart, shownBy: ["1 0 0"] } }
-  - { id: restart, premise: [enforces, old] }
-  - { id: event, premise: [enforces, old, refused] }
+  - { id: preview, controls: [], ask: { options: [stopped, stay, label], answer: stay, observeAt: enforce, shownBy: [Running] } }
+  - { id: enforce }
+  - { id: bare, ask: { options: [error, pending, none], answer: none, observeAt: restart, shownBy: ["1 0 0"] } }
+  - { id: restart }
+  - { id: event }
   - id: harden
-    premise: enforces
     goals: [passes]
     solution:
       - |-
@@ -57,7 +45,7 @@ steps:
     decoys:
       - ["echo '        securityContext: { runAsNonRoot: true }' >> web.yaml", "kubectl apply -f web.yaml"]
       - ["kubectl label ns default pod-security.kubernetes.io/enforce- pod-security.kubernetes.io/warn-"]
-  - { id: fix, premise: [enforces, stuck], goals: [runs, all] }
+  - { id: fix, goals: [runs, all] }
   - { id: debrief }
 goals:
   passes:

@@ -25,29 +25,16 @@ world:
     - { at: 0s, run: "mkdir base staging prod && for folder in base staging prod; do mv $folder.yaml $folder/kustomization.yaml; done && mv menu.yaml base && mv pods.yaml prod" }
     - { at: 0s, run: "kubectl create namespace staging && kubectl create namespace prod" }
 picture: [file/base/kustomization.yaml]
-premises:
-  first: { file: { host: laptop, path: /root/base/menu.yaml, has: "image: cafe/menu:1.0" } }
-  trial:
-    succeeds: "kubectl kustomize ~/staging | grep cafe/menu:2.0 && kubectl kustomize ~/staging | grep 'namespace: staging'"
-  plain: { succeeds: "kubectl kustomize ~/prod | grep cafe/menu:1.0" }
-  patched: { succeeds: "kubectl kustomize ~/prod | grep 'replicas: 2'" }
-  waiting:
-    object: { target: deployment/prod/menu, path: spec.template.spec.containers, has: "cafe/menu:1.0" }
-    and:
-      - { succeeds: "kubectl kustomize ~/prod | grep cafe/menu:1.1" }
 steps:
   - { id: base }
   - id: overlay
-    premise: trial
     picture: [file/staging/kustomization.yaml, file/base/kustomization.yaml, namespace/staging, containers]
-  - { id: build, premise: [trial, first] }
+  - { id: build }
   - id: apply
-    premise: trial
     creates: [deployment/staging/menu]
     controls:
       - { at: namespace/staging, en: Apply, es: Aplicar, run: kubectl apply -k staging }
   - id: patch
-    premise: patched
     controls: []
     picture: [file/staging/kustomization.yaml, file/base/kustomization.yaml, file/prod/kustomization.yaml, namespace/staging, namespace/prod, containers]
   - id: open
@@ -55,12 +42,10 @@ steps:
     solution: ["kubectl kustomize prod", "kubectl apply -k prod"]
     decoys: [["kubectl apply -f prod"], ["kubectl apply -k base -n prod"], ["kubectl kustomize prod"]]
   - id: predict
-    premise: [first, trial, plain]
     picture: [file/staging/kustomization.yaml, file/base/kustomization.yaml, file/prod/kustomization.yaml]
     ask: { options: [both, prod, neither], answer: prod, observeAt: change, shownBy: ["cafe/menu:1.1"] }
-  - { id: change, premise: [first, trial, plain] }
+  - { id: change }
   - id: diff
-    premise: waiting
     picture: [file/staging/kustomization.yaml, file/base/kustomization.yaml, file/prod/kustomization.yaml, namespace/staging, namespace/prod, containers]
   - { id: alone, goals: [released, doubled] }
   - { id: helm, picture: [file/staging/kustomization.yaml, file/base/kustomization.yaml, file/prod/kustomization.yaml] }

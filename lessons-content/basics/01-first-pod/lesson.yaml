@@ -14,23 +14,18 @@ world:
   manifests: [cache.yaml]
   files: [crash.sh]
 picture: [nodes, pod/cache, pod/web, containers, addresses]
-premises:
-  cache: { exists: pod/cache }
-  web: { exists: pod/web }
-  restarted: { like: { target: pod/web, has: { status: { containerStatuses: [{ restartCount: { $atLeast: 1 } }] } } } }
-  gone: { objects: { kind: pods, where: { metadata: { name: web } }, count: 0 } }
 steps:
   - { id: cluster, picture: [nodes] }
-  - { id: pod, premise: cache, picture: [nodes, pod/cache, containers, addresses] }
+  - { id: pod, picture: [nodes, pod/cache, containers, addresses] }
   - id: run
     picture: [nodes, pod/cache, pod/web, containers, addresses]
     goals: [running]
     solution: ["kubectl run web --image=nginx:1.27"]
     decoys: [["kubectl run web --image=redis:7"], ["kubectl run site --image=nginx:1.27"]]
-  - { id: crash, premise: web, controls: [{ at: pod/web, en: Crash, es: Tumbar, run: sh crash.sh }] }
-  - { id: predict, premise: restarted, controls: [], ask: { options: [back, gone, stopped], answer: gone, observeAt: delete } }
-  - { id: delete, premise: web, controls: [pod/web] }
-  - { id: again, premise: gone, controls: [], goals: [newer] }
+  - { id: crash, controls: [{ at: pod/web, en: Crash, es: Tumbar, run: sh crash.sh }] }
+  - { id: predict, controls: [], ask: { options: [back, gone, stopped], answer: gone, observeAt: delete } }
+  - { id: delete, controls: [pod/web] }
+  - { id: again, controls: [], goals: [newer] }
   - { id: debrief }
 goals:
   running:

@@ -18,19 +18,17 @@ world:
   manifests: [pods.yaml]
   files: [crash.sh]
 picture: [nodes, pod/web, containers]
-premises:
-  web: { exists: pod/web }
 steps:
-  - { id: describe, premise: web }
-  - { id: logs, premise: web, controls: [{ at: pod/web, en: Logs, es: Logs, run: kubectl logs web }] }
-  - { id: exec, premise: web, controls: [] }
+  - { id: describe }
+  - { id: logs, controls: [{ at: pod/web, en: Logs, es: Logs, run: kubectl logs web }] }
+  - { id: exec, controls: [] }
   - id: page
     picture: [nodes, pod/web, containers, volumes]
     goals: [page]
     solution: ["kubectl exec web -- sh -c 'echo Café Luna > /usr/share/nginx/html/index.html'"]
     decoys: [["kubectl exec web -- echo Cafe Luna > index.html"]]
-  - { id: predict, premise: page, ask: { options: [mine, original, error], answer: original, observeAt: restart, shownBy: ["Welcome to nginx"] } }
-  - { id: restart, premise: web, controls: [{ at: pod/web, en: Crash, es: Tumbar, run: sh crash.sh }] }
+  - { id: predict, ask: { options: [mine, original, error], answer: original, observeAt: restart, shownBy: ["Welcome to nginx"] } }
+  - { id: restart, controls: [{ at: pod/web, en: Crash, es: Tumbar, run: sh crash.sh }] }
   - id: database
     picture: [nodes, pod/db, containers]
     controls: []

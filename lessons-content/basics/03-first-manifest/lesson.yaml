@@ -17,19 +17,12 @@ world:
   cluster: single
   files: [cache.yaml, menu.yaml]
 picture: [file/cache.yaml, pod/cache, containers]
-premises:
-  applied:
-    like: { target: pod/cache, has: { spec: { containers: [{ image: "redis:7" }] } } }
-    and: [{ manifest: { path: /root/cache.yaml, target: pod/cache, applied: true } }]
-  differs: { exists: pod/cache, not: [{ manifest: { path: /root/cache.yaml, target: pod/cache, applied: true } }] }
-  stuck: { like: { target: pod/menu, has: { status: { phase: Pending } } } }
 steps:
   - { id: read }
   - id: apply
     controls: [{ at: file/cache.yaml, en: Apply, es: Aplicar, run: kubectl apply -f cache.yaml }]
-  - { id: differ, premise: applied, controls: [] }
+  - { id: differ, controls: [] }
   - id: again
-    premise: differs
     controls: [{ at: file/cache.yaml, en: Apply, es: Aplicar, run: kubectl apply -f cache.yaml }]
   - id: write
     controls: []
@@ -54,7 +47,6 @@ steps:
   - { id: fields }
   - { id: sam, picture: [file/menu.yaml, pod/menu, containers] }
   - id: fix
-    premise: stuck
     symptomOnly: true
     goals: [menu]
     marks: { at: pod/menu, en: no image is named htpd, es: ninguna imagen se llama htpd }

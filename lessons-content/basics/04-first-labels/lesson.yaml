@@ -17,24 +17,18 @@ world:
   cluster: single
   manifests: [pods.yaml, menu.yaml]
 picture: [labels]
-premises:
-  four: { objects: { kind: pods, where: { metadata: { name: { $any: [web, web-test, menu, cache] } } }, count: 4 } }
-  testing: { objects: { kind: pods, selector: env=test, names: [menu, web-test] } }
-  gone: { objects: { kind: pods, where: { metadata: { name: menu } }, count: 0 } }
 steps:
-  - { id: labels, premise: four }
+  - { id: labels }
   - id: select
-    premise: four
     controls: [{ at: pod/web, en: Pick prod, es: Elegir prod, run: kubectl get pods -l env=prod }]
   - id: label
     controls: []
     goals: [labelled]
     solution: ["kubectl label pod cache app=cache env=prod"]
     decoys: [["kubectl label pod cache app=cache"]]
-  - { id: predict, premise: testing, ask: { options: [one, two, asks], answer: two, observeAt: clean } }
-  - { id: clean, premise: testing }
+  - { id: predict, ask: { options: [one, two, asks], answer: two, observeAt: clean } }
+  - { id: clean }
   - id: fix
-    premise: gone
     picture: [labels, pod/menu]
     goals: [menu]
     marks: { at: pod/menu, en: "labelled env=test, so it was deleted", es: "tenía env=test, y por eso se borró" }

@@ -17,14 +17,9 @@ world:
   cluster: small
   manifests: [menu.yaml]
 picture: [deployment/menu]
-premises:
-  two: { object: { target: deployment/menu, path: spec.replicas, equals: "2" } }
-  serving: { like: { target: deployment/menu, has: { spec: { replicas: { $atLeast: 1 } } } } }
-  web: { exists: deployment/web }
-  closed: { object: { target: deployment/web, path: spec.replicas, equals: "0" } }
 steps:
-  - { id: see, premise: two }
-  - { id: more, premise: two, controls: [deployment/menu] }
+  - { id: see }
+  - { id: more, controls: [deployment/menu] }
   - id: create
     picture: [deployment/web]
     controls: []
@@ -35,11 +30,10 @@ steps:
     goals: [five]
     solution: ["kubectl scale deployment web --replicas=5"]
     decoys: [["for n in 1 2; do kubectl run web-$n --image=nginx:1.27 -l app=web; done"]]
-  - { id: predict, premise: serving, picture: [deployment/menu], ask: { options: [gone, same, new], answer: new, observeAt: delete } }
-  - { id: delete, premise: serving, controls: [deployment/menu] }
-  - { id: zero, premise: web, picture: [deployment/web], controls: [deployment/web] }
+  - { id: predict, picture: [deployment/menu], ask: { options: [gone, same, new], answer: new, observeAt: delete } }
+  - { id: delete, controls: [deployment/menu] }
+  - { id: zero, picture: [deployment/web], controls: [deployment/web] }
   - id: fix
-    premise: closed
     picture: [deployment/web, deployment/menu]
     controls: []
     goals: [open]

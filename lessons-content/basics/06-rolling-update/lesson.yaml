@@ -31,21 +31,16 @@ controls:
   - { at: deployment/menu, en: Roll out 2.0, es: Desplegar 2.0, run: "kubectl set image deployment/menu menu=cafe/menu:2.0" }
   - { at: deployment/menu, en: Broken version, es: Versión rota, run: "kubectl set image deployment/menu menu=cafe/menu:broken" }
   - { at: deployment/menu, en: Go back, es: Volver, run: "kubectl rollout undo deployment/menu" }
-premises:
-  old: { like: { target: deployment/menu, has: { spec: { template: { spec: { containers: [{ image: "cafe/menu:1.0" }] } } } } } }
-  updated: { like: { target: deployment/menu, has: { spec: { template: { spec: { containers: [{ image: "cafe/menu:2.0" }] } } } } } }
-  stuck: { like: { target: deployment/menu, has: { spec: { template: { spec: { containers: [{ image: "cafe/menu:broken" }] } } } } } }
 steps:
-  - { id: see, premise: old }
-  - { id: meanwhile, premise: old, ask: { options: [errors, switch, both], answer: both, observeAt: update } }
-  - { id: update, premise: old }
+  - { id: see }
+  - { id: meanwhile, ask: { options: [errors, switch, both], answer: both, observeAt: update } }
+  - { id: update }
   - id: crash
-    premise: updated
     ask: { options: [all, returns, stops], answer: stops, observeAt: broken }
     # A presentation has paused in the middle of the rollout.
     waitFor: { objects: { kind: pods, selector: app=menu, where: { spec: { containers: [{ image: "cafe/menu:1.0" }] } }, count: 0 }, stableFor: 6s }
-  - { id: broken, premise: updated }
-  - { id: back, premise: stuck }
+  - { id: broken }
+  - { id: back }
   - id: release
     picture: [pod/customer, service/web]
     controls: []

@@ -22,17 +22,11 @@ world:
   manifests: [cafe.yaml]
   files: [tidy.sh]
 picture: [pod/client, service/menu, addresses]
-premises:
-  client: { exists: pod/client }
-  menu: { endpoints: { target: service/menu, of: [deployment/menu] } }
-  web: { endpoints: { target: service/web, of: [deployment/web] } }
-  empty: { exists: service/web, not: [{ endpoints: { target: service/web, of: [deployment/web] } }] }
 steps:
-  - { id: see, premise: menu }
+  - { id: see }
   - id: call
-    premise: [menu, client]
     controls: [{ at: pod/client, en: Call, es: Llamar, run: kubectl exec client -- curl -sS menu }]
-  - { id: replace, premise: menu, controls: [deployment/menu] }
+  - { id: replace, controls: [deployment/menu] }
   - id: expose
     controls: []
     picture: [pod/client, service/web, addresses]
@@ -40,11 +34,10 @@ steps:
     shortCuts: { recreate: right }
     solution: ["kubectl expose deployment web --port=80 --target-port=8080"]
     decoys: [["kubectl expose deployment web --port=80"], ["kubectl expose deployment menu --name=web --port=80 --target-port=5000"]]
-  - { id: endpoints, premise: [web, client], picture: [pod/client, service/web, labels] }
-  - { id: predict, premise: [web, client], ask: { options: [refused, keeps, empty], answer: empty, observeAt: tidy, shownBy: ["Failed to connect"] } }
-  - { id: tidy, premise: [web, client] }
+  - { id: endpoints, picture: [pod/client, service/web, labels] }
+  - { id: predict, ask: { options: [refused, keeps, empty], answer: empty, observeAt: tidy, shownBy: ["Failed to connect"] } }
+  - { id: tidy }
   - id: fix
-    premise: empty
     goals: [back]
     marks: { at: service/web, en: no pod has app=website, es: ninguno tiene app=website }
   - { id: debrief }

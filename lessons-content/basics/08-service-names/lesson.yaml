@@ -20,23 +20,18 @@ world:
   manifests: [menu.yaml, board.yaml]
   files: [recreate.sh, rename.sh]
 picture: [dns, service/menu, addresses]
-premises:
-  both: { exists: service/menu, and: [{ exists: deployment/board }] }
-  named: { like: { target: deployment/board, has: { spec: { template: { spec: { containers: [{ env: [{ name: MENU_URL, value: { $has: menu } }] }] } } } } } }
 steps:
   - id: name
-    premise: both
     controls: [{ at: dns, en: Ask, es: Preguntar, run: kubectl exec deployment/board -- nslookup menu }]
-  - { id: board, premise: both, picture: [env/board/MENU_URL, addresses], controls: [] }
+  - { id: board, picture: [env/board/MENU_URL, addresses], controls: [] }
   - id: change
     goals: [by-name]
     solution: ["sed -i 's/10.96.0.50/menu/' board.yaml", "kubectl apply -f board.yaml"]
     decoys: [["sed -i 's/10.96.0.50/menu:5000/' board.yaml", "kubectl apply -f board.yaml"]]
-  - { id: predict, premise: named, ask: { options: [works, restart, edit], answer: works, observeAt: recreate, shownBy: [espresso] } }
+  - { id: predict, ask: { options: [works, restart, edit], answer: works, observeAt: recreate, shownBy: [espresso] } }
   - id: recreate
-    premise: named
     controls: [{ at: service/menu, en: Recreate, es: Recrear, run: sh recreate.sh }]
-  - { id: rename, premise: named, picture: [env/board/MENU_URL, addresses], controls: [] }
+  - { id: rename, picture: [env/board/MENU_URL, addresses], controls: [] }
   - id: fix
     symptomOnly: true
     goals: [again]

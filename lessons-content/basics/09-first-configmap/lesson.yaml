@@ -17,12 +17,8 @@ world:
   manifests: [cafe.yaml, web.yaml]
   files: [tuesday.sh, wednesday.sh]
 picture: [pod/client, service/door, configmap/hours]
-premises:
-  hours: { exists: configmap/hours, and: [{ exists: pod/client }] }
-  linked: { like: { target: deployment/web, has: { spec: { template: { $has: today } } } }, and: [{ exists: configmap/today }] }
-  tuesday: { object: { target: configmap/today, path: data.SPECIAL, equals: brownie } }
 steps:
-  - { id: see, premise: hours }
+  - { id: see }
   - id: create
     picture: [configmap/today, deployment/web]
     goals: [created]
@@ -57,15 +53,13 @@ steps:
         EOF
       - kubectl apply -f web.yaml
     decoys: [["kubectl set env deployment/web SPECIAL=cheesecake"]]
-  - { id: page, premise: linked }
-  - { id: sam, premise: linked, picture: [pod/client, service/web, configmap/today] }
+  - { id: page }
+  - { id: sam, picture: [pod/client, service/web, configmap/today] }
   - id: fix
-    premise: tuesday
     symptomOnly: true
     goals: [fresh]
     marks: { at: deployment/web, en: pods keep the old ConfigMap value, es: los pods guardan el valor viejo }
   - id: copies
-    premise: linked
     picture: [configmap/today, deployment/web]
     controls: [pods/app=web, { at: configmap/today, en: Flan, es: Flan, run: sh wednesday.sh }]
   - { id: debrief, controls: [] }

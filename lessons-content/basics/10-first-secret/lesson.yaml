@@ -17,16 +17,10 @@ world:
   manifests: [wifi.yaml, till.yaml, db.yaml]
   files: [new-wifi.sh]
 picture: [secret/wifi, deployment/till]
-premises:
-  wifi: { exists: secret/wifi, and: [{ exists: deployment/till }] }
-  linked: { like: { target: deployment/db, has: { spec: { template: { spec: { $any: [{ $has: secretKeyRef }, { $has: secretRef }] } } } } } }
-  lost: { objects: { kind: secrets, where: { metadata: { name: db } }, count: 0 } }
-  stuck: { exists: deployment/db, not: [{ podsReady: { selector: app=db, count: 1 } }] }
 steps:
-  - { id: see, premise: wifi, ask: { options: [key, anybody, nobody], answer: anybody, observeAt: decode, shownBy: [moonlight] } }
+  - { id: see, ask: { options: [key, anybody, nobody], answer: anybody, observeAt: decode, shownBy: [moonlight] } }
   - { id: decode }
   - id: change
-    premise: wifi
     controls: [pods/app=till, { at: secret/wifi, en: Change, es: Cambiar, run: sh new-wifi.sh }]
   - id: create
     picture: [secret/db, deployment/db]
@@ -65,10 +59,9 @@ steps:
         EOF
       - kubectl apply -f db.yaml
     decoys: [["kubectl set env deployment/db POSTGRES_PASSWORD=other"], ["kubectl set env deployment/db --from=secret/db --prefix=POSTGRES_"]]
-  - { id: lose, premise: linked, controls: [{ at: secret/db, en: Delete, es: Borrar, run: kubectl delete secret db }] }
-  - { id: replace, premise: [linked, lost], controls: [pods/app=db] }
+  - { id: lose, controls: [{ at: secret/db, en: Delete, es: Borrar, run: kubectl delete secret db }] }
+  - { id: replace, controls: [pods/app=db] }
   - id: fix
-    premise: stuck
     controls: []
     goals: [back]
     marks: { at: secret/db, en: the pod's Secret is deleted, es: falta el Secret del pod }

@@ -36,19 +36,13 @@ controls:
   - { at: pod/menu-1, en: Make unready, es: Quitar Ready, run: "kubectl exec menu-1 -- rm /tmp/ready" }
   - { at: pod/menu-1, en: Restore, es: Reponer, run: "kubectl exec menu-1 -- touch /tmp/ready" }
   - { at: pod/menu-2, en: Hang, es: Colgar, run: "kubectl exec menu-2 -- pkill -STOP menu" }
-premises:
-  serving: { like: { target: pod/menu-1, ready: true }, and: [{ like: { target: pod/menu-2, ready: true } }] }
-  resting: { exists: pod/menu-1, not: [{ like: { target: pod/menu-1, ready: true } }] }
-  bare: { like: { target: deployment/web, has: { spec: { template: { spec: { containers: [{ readinessProbe: null }] } } } } } }
-  hasty: { like: { target: deployment/web, has: { spec: { template: { spec: { containers: [{ livenessProbe: { initialDelaySeconds: 0, periodSeconds: 2 }, startupProbe: null }] } } } } } }
 steps:
   - { id: see }
-  - { id: guess, premise: serving, ask: { options: [restarted, replaced, spared], answer: spared, observeAt: unready } }
-  - { id: unready, premise: serving }
-  - { id: again, premise: resting, waitFor: { like: { target: pod/menu-1, ready: true } } }
-  - { id: hang, premise: serving, waitFor: { like: { target: pod/menu-2, ready: true, has: { status: { containerStatuses: [{ restartCount: { $atLeast: 1 } }] } } }, stableFor: 5s } }
+  - { id: guess, ask: { options: [restarted, replaced, spared], answer: spared, observeAt: unready } }
+  - { id: unready }
+  - { id: again, waitFor: { like: { target: pod/menu-1, ready: true } } }
+  - { id: hang, waitFor: { like: { target: pod/menu-2, ready: true, has: { status: { containerStatuses: [{ restartCount: { $atLeast: 1 } }] } } }, stableFor: 5s } }
   - id: without
-    premise: bare
     picture: [pod/customer, service/web, probes]
     controls: []
     waitFor:
@@ -89,7 +83,6 @@ steps:
   - { id: predict, ask: { options: [late, loop, waits], answer: loop, observeAt: live } }
   - { id: live }
   - id: fix
-    premise: hasty
     goals: [patient]
     waitFor: { like: { target: deployment/web, ready: true }, stableFor: 12s }
     marks: { at: deployment/web, en: liveness kills it too soon, es: liveness lo mata antes }

@@ -24,10 +24,6 @@ world:
   manifests: [menu.yaml, web.yaml]
   files: [photos.yaml]
 picture: [nodes, resources]
-premises:
-  large: { like: { target: deployment/menu, has: { spec: { template: { spec: { containers: [{ resources: { requests: { cpu: 1500m } } }] } } } } } }
-  three: { like: { target: deployment/menu, has: { spec: { replicas: { $atLeast: 3 } } } } }
-  gallery: { like: { target: deployment/photos, has: { spec: { template: { spec: { containers: [{ resources: { limits: { memory: 128Mi } } }] } } } } } }
 steps:
   - { id: see }
   - { id: top }
@@ -62,14 +58,12 @@ steps:
         EOF
       - kubectl apply -f web.yaml
     decoys: [["kubectl set resources deployment/web --limits=memory=256Mi"]]
-  - { id: predict, premise: large, picture: [deployment/menu, deployment/web, nodes, resources], ask: { options: [all, waits, slow], answer: waits, observeAt: full } }
-  - { id: full, premise: large, controls: [deployment/menu] }
+  - { id: predict, picture: [deployment/menu, deployment/web, nodes, resources], ask: { options: [all, waits, slow], answer: waits, observeAt: full } }
+  - { id: full, controls: [deployment/menu] }
   - id: room
-    premise: [large, three]
     controls: [{ at: deployment/menu, en: Request less, es: Pedir menos, run: "kubectl set resources deployment menu --requests=cpu=100m" }]
   - { id: sam, picture: [deployment/photos, resources], controls: [] }
   - id: fix
-    premise: gallery
     symptomOnly: true
     goals: [photos]
     marks: { at: deployment/photos, en: "needs 300Mi, above its limit", es: "necesita 300Mi, más que su límite" }

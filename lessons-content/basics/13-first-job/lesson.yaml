@@ -23,12 +23,8 @@ world:
   files: [invoices.yaml]
   settle: 40s
 picture: [job/backup]
-premises:
-  backup: { exists: job/backup }
-  failed: { object: { target: job/invoices, path: "status.conditions[type=Failed].status", equals: "True" } }
 steps:
   - id: see
-    premise: backup
     controls: [{ at: job/backup, en: Run again, es: Repetir, run: "kubectl delete job backup; kubectl apply -f backup.yaml" }]
   - id: create
     picture: [job/report]
@@ -45,7 +41,6 @@ steps:
   - { id: predict, picture: [job/invoices], ask: { options: [once, three, forever], answer: three, observeAt: fail } }
   - { id: fail }
   - id: fix
-    premise: failed
     goals: [sent]
     marks: { at: job/invoices, en: the variable MONTH is misspelled, es: la variable MONTH está mal escrita }
   - { id: debrief }

@@ -24,10 +24,6 @@ world:
   breaks:
     - { at: 1s, run: "kubectl exec deployment/photos -- touch /photos/latte.jpg /photos/terrace.jpg" }
 picture: [deployment/photos, pvc/photos]
-premises:
-  own: { like: { target: deployment/orders, has: { spec: { template: { spec: { containers: [{ volumeMounts: [{ mountPath: /data, volume: { persistentVolumeClaim: { claimName: orders } } }] }] } } } } } }
-  order: { succeeds: "kubectl exec deployment/orders -- cat /data/a" }
-  other: { like: { target: deployment/orders, has: { spec: { template: { spec: { volumes: [{ persistentVolumeClaim: { claimName: photos } }] } } } } }, and: [{ exists: pvc/orders }] }
 steps:
   - { id: see }
   - { id: ask }
@@ -68,11 +64,10 @@ steps:
         EOF
       - kubectl apply -f orders.yaml
     decoys: [["printf '      volumes: [{ name: disk, persistentVolumeClaim: { claimName: orders } }]\\n' >> orders.yaml", "kubectl apply -f orders.yaml"]]
-  - { id: write, premise: own, ask: { options: [both, data, none], answer: data, observeAt: replace, shownBy: ["No such file"] } }
-  - { id: replace, premise: [own, order], controls: [pods/app=orders] }
-  - { id: tidy, premise: [own, order], picture: [deployment/orders, pvc/orders], controls: [] }
+  - { id: write, ask: { options: [both, data, none], answer: data, observeAt: replace, shownBy: ["No such file"] } }
+  - { id: replace, controls: [pods/app=orders] }
+  - { id: tidy, picture: [deployment/orders, pvc/orders], controls: [] }
   - id: fix
-    premise: other
     symptomOnly: true
     goals: [found]
     marks: { at: deployment/orders, en: "mounts the claim photos, not orders", es: "monta el claim photos, no orders" }

@@ -22,10 +22,6 @@ world:
   manifests: [web.yaml, cafe.yaml]
   files: [menu.yaml]
 picture: [deployment/web, deployment/kube-system/coredns]
-premises:
-  twice: { exists: service/web, and: [{ exists: service/staging/web }, { exists: pod/client }] }
-  staging: { exists: namespace/staging }
-  applied: { exists: deployment/sam/menu }
 steps:
   - { id: see }
   - id: other
@@ -39,14 +35,12 @@ steps:
     solution: ["kubectl create namespace staging", "kubectl apply -f web.yaml -n staging"]
     decoys: [["kubectl create namespace staging", "kubectl apply -f web.yaml"]]
   - id: names
-    premise: twice
     picture: [pod/client, service/web, service/staging/web]
     controls:
       - { at: service/web, en: curl web, es: curl web, run: kubectl exec client -- curl -sS web }
       - { at: service/staging/web, en: curl web.staging, es: curl web.staging, run: kubectl exec client -- curl -sS web.staging }
-  - { id: sam, premise: staging, picture: [pod/client, service/staging/menu], controls: [] }
+  - { id: sam, picture: [pod/client, service/staging/menu], controls: [] }
   - id: fix
-    premise: applied
     symptomOnly: true
     goals: [menu]
     marks: { at: service/staging/menu, en: "menu is in namespace sam, not staging", es: "menu está en sam, no en staging" }

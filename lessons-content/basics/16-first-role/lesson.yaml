@@ -21,11 +21,9 @@ picture: [access/board/list/pods]
 controls:
   - { at: serviceaccount/board, en: "list?", es: "¿list?", run: "kubectl auth can-i list pods --as=system:serviceaccount:default:board" }
   - { at: serviceaccount/board, en: "delete?", es: "¿delete?", run: "kubectl auth can-i delete pods --as=system:serviceaccount:default:board" }
-premises:
-  reader: { exists: role/pod-reader, and: [{ exists: rolebinding/board }] }
 steps:
-  - { id: who, premise: reader }
-  - { id: role, premise: reader }
+  - { id: who }
+  - { id: role }
   - id: grant
     picture: [access/board/list/pods, access/monitor/list/deployments.apps]
     controls: []
@@ -36,8 +34,8 @@ steps:
     decoys:
       - ["kubectl create role watcher --verb=list --resource=deployments"]
       - ["kubectl create rolebinding watcher --clusterrole=view --serviceaccount=default:monitor"]
-  - { id: predict, premise: granted, picture: [access/monitor/list/deployments.apps], ask: { options: ["all", "seen", "forbidden"], answer: forbidden, observeAt: elsewhere, shownBy: [Forbidden] } }
-  - { id: elsewhere, premise: granted }
+  - { id: predict, picture: [access/monitor/list/deployments.apps], ask: { options: ["all", "seen", "forbidden"], answer: forbidden, observeAt: elsewhere, shownBy: [Forbidden] } }
+  - { id: elsewhere }
   - { id: sam, picture: [access/board/list/pods] }
   - id: fix
     goals: [listed]

@@ -28,11 +28,8 @@ picture: [laptop, ingress/menu, service/menu, service/wine]
 controls:
   - { at: laptop, en: /, es: /, run: curl -sS menu.cafe.example }
   - { at: laptop, en: /wine, es: /wine, run: curl -sS menu.cafe.example/wine }
-premises:
-  menu: { exists: ingress/menu, and: [{ exists: service/menu }, { exists: service/wine }] }
-  web: { exists: ingress/web, and: [{ exists: service/web }] }
 steps:
-  - { id: see, premise: menu }
+  - { id: see }
   - { id: controller }
   - id: create
     picture: [laptop, ingress/web, service/web]
@@ -40,9 +37,9 @@ steps:
     goals: [public]
     solution: ["kubectl create ingress web --rule='cafe.example/*=web:80'"]
     decoys: [["kubectl create ingress web --rule='cafe.example/*=web:8080'"], ["kubectl create ingress web --rule='cafe.example/*=menu:80'"]]
-  - { id: predict, premise: web, ask: { options: [web, menu, error], answer: error, observeAt: address, shownBy: ["404"] } }
-  - { id: address, premise: web }
-  - { id: sam, premise: web, picture: [laptop, ingress/web, service/web] }
+  - { id: predict, ask: { options: [web, menu, error], answer: error, observeAt: address, shownBy: ["404"] } }
+  - { id: address }
+  - { id: sam, picture: [laptop, ingress/web, service/web] }
   - id: fix
     symptomOnly: true
     goals: [again]

@@ -24,13 +24,9 @@ world:
 picture: [pod/guest, service/orders]
 controls:
   - { at: pod/guest, en: Call, es: Llamar, run: kubectl exec guest -- curl -sS -m 2 orders }
-premises:
-  safe: { objects: { kind: networkpolicies, names: [safe] }, and: [{ exists: pod/guest }, { exists: pod/office }] }
-  private: { exists: networkpolicy/orders }
 steps:
-  - { id: open, premise: safe }
+  - { id: open }
   - id: see
-    premise: safe
     picture: [pod/office, service/safe, pod/guest, networkpolicy/safe, service/safe]
     controls:
       - { at: pod/office, en: office calls, es: office llama, run: kubectl exec office -- curl -sS -m 2 safe }
@@ -44,7 +40,7 @@ steps:
       - ["sed 's/safe/orders/' safe-policy.yaml | kubectl apply -f -"]
       - ["kubectl delete pod guest"]
       - ["sed 's/name: safe/name: orders/; s/office/till/; /app: safe/d' safe-policy.yaml | kubectl apply -f -"]
-  - { id: sam, premise: private, picture: [pod/till, networkpolicy/orders, service/orders] }
+  - { id: sam, picture: [pod/till, networkpolicy/orders, service/orders] }
   - id: fix
     symptomOnly: true
     goals: [again, still]

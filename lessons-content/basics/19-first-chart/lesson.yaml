@@ -19,14 +19,9 @@ world:
   breaks:
     - { at: 0s, run: "mkdir -p site/templates && mv Chart.yaml values.yaml site && mv deployment.yaml service.yaml site/templates && helm install menu ./site --set text=espresso" }
 picture: [release/menu]
-premises:
-  menu: { release: { name: menu } }
-  welcome: { object: { target: deployment/web, path: spec.template.spec.containers, has: Welcome } }
-  reset: { object: { target: deployment/web, path: spec.template.spec.containers, has: Coming soon } }
 steps:
   - { id: chart }
   - id: release
-    premise: menu
     picture: [pod/client, service/menu, release/menu]
     controls:
       - { at: release/menu, en: Upgrade, es: Actualizar, run: helm upgrade menu ./site --set text=cocoa }
@@ -37,10 +32,9 @@ steps:
     goals: [installed]
     solution: ["helm install web ./site --set text=Welcome"]
     decoys: [["helm install web ./site"], ["helm template web ./site --set text=Welcome | kubectl apply -f -"]]
-  - { id: predict, premise: welcome, picture: [pod/client, service/web, release/web], ask: { options: [kept, default, mixed], answer: default, observeAt: upgrade, shownBy: ["Coming soon"] } }
-  - { id: upgrade, premise: welcome }
+  - { id: predict, picture: [pod/client, service/web, release/web], ask: { options: [kept, default, mixed], answer: default, observeAt: upgrade, shownBy: ["Coming soon"] } }
+  - { id: upgrade }
   - id: rollback
-    premise: reset
     goals: [restored]
     marks: { at: release/web, en: upgrade reset text to its default, es: el upgrade devolvió text a su valor inicial }
     solution: ["helm history web", "helm rollback web 1"]

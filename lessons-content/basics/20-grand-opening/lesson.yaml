@@ -35,7 +35,6 @@ steps:
   - { id: tools }
   - { id: build, goals: [running, settings, guarded, public] }
   - id: night
-    premise: [guarded, public]
     picture: [laptop, ingress/shop/booking, service/shop/booking, namespace/shop]
     controls:
       - { at: laptop, en: Book, es: Reservar, run: curl -sS book.cafe.example }

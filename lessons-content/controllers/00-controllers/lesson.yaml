@@ -27,56 +27,37 @@ world:
   manifests: [web.yaml, visitor.yaml]
 picture: [close-up/controller, deployment/web]
 requests: visitor
-premises:
-  serving: { process: { process: cp-1/kube-apiserver }, and: [{ etcdHealthy: 1 }] }
-  working: { process: { process: cp-1/kube-controller-manager }, and: [{ process: { process: cp-1/kube-scheduler } }] }
-  three: { object: { target: deployment/web, path: spec.replicas, equals: "3" } }
-  five-asked: { object: { target: deployment/web, path: spec.replicas, equals: "5" } }
-  no-quota: { objects: { kind: resourcequotas, count: 0 } }
-  static: { file: { host: cp-1, path: /etc/kubernetes/manifests/kube-controller-manager.yaml }, and: [{ process: { process: cp-1/kubelet } }] }
-  parked: { file: { host: cp-1, path: /root/kube-controller-manager.yaml }, and: [{ process: { process: cp-1/kubelet } }] }
-  unchanged: { exists: deployment/web, and: [{ objects: { kind: pods, selector: app=web, count: 4 } }] }
-  room: { exists: deployment/web, and: [{ exists: pod/visitor }], not: [{ podsReady: { selector: app=web, count: 7 } }] }
-  full:
-    objects: { kind: resourcequotas, where: { spec: { hard: { pods: 7 } } }, count: 1 }
-    and: [{ objects: { kind: pods, selector: app=web, count: 6 } }, { exists: pod/visitor }]
 steps:
-  - { id: loop, premise: [serving, working, three], slowly: true }
+  - { id: loop, slowly: true }
   - id: chain
-    premise: [serving, working, no-quota]
     slowly: true
     goals: [four]
     solution: ["kubectl scale deployment web --replicas=4"]
     decoys: [["kubectl scale replicaset -l app=web --replicas=4"], ["kubectl scale deployment web --replicas=5"]]
   - id: stop
     introduces: [manager]
-    premise: [serving, static]
     goals: [stopped]
     solution: ["ssh cp-1 mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root"]
     decoys: [["ssh cp-1 mv /root/kube-controller-manager.yaml /tmp/kcm.yaml"]]
   - id: thrice
-    premise: [serving, stopped, unchanged]
     goals: [asked]
     solution: ["for n in 9 1 5; do kubectl scale deployment web --replicas=$n; done"]
     decoys: [["kubectl scale deployment web --replicas=5"]]
     shortCuts: { untilRestart: right }
-  - { id: missed, premise: [stopped, five-asked, unchanged], ask: { options: [replay, last, nothing], answer: last, observeAt: back } }
+  - { id: missed, ask: { options: [replay, last, nothing], answer: last, observeAt: back } }
   - id: back
-    premise: [serving, stopped, five-asked, unchanged, parked]
     slowly: true
     goals: [five]
     solution: ["ssh cp-1 mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests"]
     decoys: [["ssh cp-1 systemctl restart kubelet"]]
-  - { id: refused, premise: working, ask: { options: [gives-up, rolls-back, retries], answer: retries, observeAt: quota } }
+  - { id: refused, ask: { options: [gives-up, rolls-back, retries], answer: retries, observeAt: quota } }
   - id: quota
-    premise: [serving, working, no-quota, room]
     slowly: true
     goals: [failing]
     solution: ["kubectl create quota small --hard=pods=7", "kubectl scale deployment web --replicas=8"]
     # The quota refuses any number above it alike.
     shortCuts: { untilRestart: right, absurdValue: right }
   - id: rest
-    premise: [serving, working, failing, full]
     slowly: true
     goals: [rests]
     solution: ["kubectl scale deployment web --replicas=6"]

@@ -27,12 +27,9 @@ marks: { at: cp-1/kube-controller-manager, en: "frozen, and kubelet is off", es:
 changeLog:
   - { en: "22:07 cp-1: hypervisor maintenance; some services stopped", es: "22:07 cp-1: mantenimiento del hipervisor; algunos servicios parados" }
   - { en: "22:07 cp-1: the machine froze for a moment", es: "22:07 cp-1: la máquina se congeló un momento" }
-premises:
-  missing: { objects: { kind: pods, selector: app=web, count: 2 } }
-  four: { object: { target: deployment/web, path: spec.replicas, equals: "4" } }
 steps:
-  - { id: look, show: [cluster, shell], premise: [four, missing] }
-  - { id: fix, premise: four, goals: [scaled] }
+  - { id: look, show: [cluster, shell] }
+  - { id: fix, goals: [scaled] }
   - { id: debrief }
 goals:
   scaled:

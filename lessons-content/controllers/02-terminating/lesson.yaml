@@ -24,17 +24,12 @@ marks: { at: service/trial/front, en: no controller removes its finalizer, es: n
 changeLog:
   - { en: "Mon: cloud-controller-manager uninstalled; we have left the cloud", es: "lun: desinstalado cloud-controller-manager; dejamos la nube" }
   - { en: "Tue 10:00 namespace trial deleted", es: "mar 10:00 borrado el namespace trial" }
-premises:
-  stuck:
-    object: { target: namespace/trial, path: status.phase, equals: Terminating }
-    and: [{ object: { target: service/trial/front, path: metadata.finalizers, has: load-balancer-cleanup } }]
-  working: { process: { process: cp-1/kube-controller-manager }, and: [{ process: { process: cp-1/kube-apiserver } }] }
 steps:
-  - { id: look, show: [shell], premise: stuck }
-  - { id: marked, premise: [stuck, working] }
-  - { id: promise, premise: stuck, ask: { options: [gone, refused, stays], answer: stays, observeAt: force, shownBy: [LoadBalancer] } }
-  - { id: force, premise: [stuck, working] }
-  - { id: fix, premise: [stuck, working], goals: [gone, clean] }
+  - { id: look, show: [shell] }
+  - { id: marked }
+  - { id: promise, ask: { options: [gone, refused, stays], answer: stays, observeAt: force, shownBy: [LoadBalancer] } }
+  - { id: force }
+  - { id: fix, goals: [gone, clean] }
   - { id: short-cut, ask: { options: [with-it, collected, stored], answer: stored, observeAt: debrief } }
   - { id: debrief }
 goals:

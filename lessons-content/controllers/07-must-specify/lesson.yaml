@@ -27,23 +27,14 @@ world:
     - { at: 4s, clock: "Mon 08:00", run: "kubectl scale deployment songs calendar -n choir --replicas=1" }
 picture: [close-up/api-server]
 marks: { at: deployment/choir/songs, en: "no memory limit, which the quota requires", es: sin límite de memoria; la cuota lo exige }
-premises:
-  missing:
-    objects: { kind: pods, namespace: choir, count: 0 }
-    and:
-      - { like: { target: deployment/choir/songs, has: { spec: { replicas: { $atLeast: 1 } } } } }
-      - { like: { target: deployment/choir/calendar, has: { spec: { replicas: { $atLeast: 1 } } } } }
-  capped: { like: { target: resourcequota/choir/fair-share, has: { spec: { hard: { limits.memory: 1Gi } } } } }
-  no-defaults: { objects: { kind: limitranges, namespace: choir, count: 0 } }
-  installed: { exists: deployment/choir/songs, and: [{ exists: deployment/choir/calendar }] }
 steps:
-  - { id: look, show: [cluster, shell], premise: [missing, capped], ask: { options: [pending, failed, none], answer: none, observeAt: pods, shownBy: ["No resources found"] } }
-  - { id: pods, premise: [missing, capped] }
-  - { id: where, premise: [missing, capped], ask: { options: [scale, deployment, replicaset], answer: replicaset, observeAt: events, shownBy: ["FailedCreate"] } }
-  - { id: events, premise: [missing, capped, no-defaults] }
-  - { id: predict, premise: [capped, no-defaults], ask: { options: [admitted, same, exceeded], answer: exceeded, observeAt: quota, shownBy: ["exceeded quota"] } }
-  - { id: quota, premise: [capped, no-defaults] }
-  - { id: fix, premise: [capped, installed], goals: [songs, calendar] }
+  - { id: look, show: [cluster, shell], ask: { options: [pending, failed, none], answer: none, observeAt: pods, shownBy: ["No resources found"] } }
+  - { id: pods }
+  - { id: where, ask: { options: [scale, deployment, replicaset], answer: replicaset, observeAt: events, shownBy: ["FailedCreate"] } }
+  - { id: events }
+  - { id: predict, ask: { options: [admitted, same, exceeded], answer: exceeded, observeAt: quota, shownBy: ["exceeded quota"] } }
+  - { id: quota }
+  - { id: fix, goals: [songs, calendar] }
   - { id: debrief }
 goals:
   songs:

@@ -23,36 +23,26 @@ world:
   files: [web.yaml]
 picture: [close-up/controller, deployment/web, deployment/site]
 requests: visitor
-premises:
-  working: { process: { process: cp-1/kube-controller-manager }, and: [{ process: { process: cp-1/kube-apiserver } }] }
-  three:
-    object: { target: deployment/web, path: spec.replicas, equals: "3" }
-    and: [{ objects: { kind: deployments, count: 1 } }, { objects: { kind: replicasets, where: { metadata: { ownerReferences: [{ name: web }] }, spec: { replicas: 3 } }, count: 1 } }]
-  all-labelled: { objects: { kind: pods, selector: "pod-template-hash,app!=web", count: 0 } }
-  owning: { podsReady: { selector: app=web, count: 1, of: deployment/web }, and: [{ objects: { kind: deployments, count: 1 } }] }
 steps:
-  - { id: owner, premise: [working, three], ask: { options: [restores, replaces, releases], answer: releases, observeAt: release } }
+  - { id: owner, ask: { options: [restores, replaces, releases], answer: releases, observeAt: release } }
   - id: release
-    premise: [working, three, all-labelled]
     slowly: true
     goals: [released]
     solution: ["kubectl label $(kubectl get pods -l app=web -o name | head -1) app-"]
-  - { id: returns, premise: [working, three, released], ask: { options: [ignores, keeps, trims], answer: trims, observeAt: adopt } }
+  - { id: returns, ask: { options: [ignores, keeps, trims], answer: trims, observeAt: adopt } }
   - id: adopt
-    premise: [working, three, released]
     slowly: true
     goals: [labelled]
     solution: ["kubectl label pods -l 'pod-template-hash,!app' app=web"]
     decoys:
       - ["kubectl delete pods -l 'pod-template-hash,!app'"]
       - ["kubectl label pods -l 'pod-template-hash,!app' app=web pod-template-hash-"]
-  - { id: who-deletes, premise: [working, owning], ask: { options: [kubectl, deployment, collector], answer: collector, observeAt: collect, testedBy: [{ notRun: "--cascade=orphan" }] } }
-  - { id: collect, premise: [working, owning, all-labelled], slowly: true, goals: [collected], solution: ["kubectl delete deployment web"] }
-  - { id: restore, premise: [working, collected], slowly: true, goals: [restored], solution: ["kubectl apply -f web.yaml"], decoys: [["kubectl create deployment web --image=redis --replicas=3"]] }
-  - { id: orphans, premise: [working, three], ask: { options: [nobody, replicaset, service], answer: replicaset, observeAt: orphan } }
-  - { id: orphan, premise: [working, three], slowly: true, goals: [orphaned], solution: ["kubectl delete deployment web --cascade=orphan"] }
+  - { id: who-deletes, ask: { options: [kubectl, deployment, collector], answer: collector, observeAt: collect, testedBy: [{ notRun: "--cascade=orphan" }] } }
+  - { id: collect, slowly: true, goals: [collected], solution: ["kubectl delete deployment web"] }
+  - { id: restore, slowly: true, goals: [restored], solution: ["kubectl apply -f web.yaml"], decoys: [["kubectl create deployment web --image=redis --replicas=3"]] }
+  - { id: orphans, ask: { options: [nobody, replicaset, service], answer: replicaset, observeAt: orphan } }
+  - { id: orphan, slowly: true, goals: [orphaned], solution: ["kubectl delete deployment web --cascade=orphan"] }
   - id: rename
-    premise: [working, orphaned]
     shortCuts: { untilRestart: right }
     slowly: true
     goals: [renamed]

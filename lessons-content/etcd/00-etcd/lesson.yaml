@@ -27,30 +27,26 @@ world:
 picture: [close-up/etcd]
 requests: visitor
 steps:
-  - { id: write, premise: together, slowly: true }
-  - { id: who-chooses, premise: first, ask: { options: [api-server, members, flags], answer: members, observeAt: elect } }
+  - { id: write, slowly: true }
+  - { id: who-chooses, ask: { options: [api-server, members, flags], answer: members, observeAt: elect } }
   - id: elect
     introduces: [terms]
-    premise: first
     slowly: true
     goals: [elected]
     solution: ["fault inject power cp-3"]
     decoys: [["fault inject power cp-2"], ["fault inject power cp-1", "fault inject power cp-3"]]
   - id: what-works
-    premise: [one-off, website]
     ask: { options: [nothing, website, reads], answer: website, observeAt: second, shownBy: ["Error: context deadline exceeded", "Error: etcdserver: request timed out"] }
-  - { id: second, premise: [one-off, website], picture: [chart/etcd] }
+  - { id: second, picture: [chart/etcd] }
   - id: majority
-    premise: alone
     picture: [close-up/etcd]
     slowly: true
     goals: [writable, whole]
     solution: ["fault heal power cp-3; sleep 30", "fault heal power cp-2"]
     decoys: [["ssh cp-1 systemctl restart kubelet"]]
-  - { id: two-leaders, premise: together, ask: { options: [both, stays, yields], answer: yields, observeAt: split } }
-  - { id: split, premise: together, slowly: true }
+  - { id: two-leaders, ask: { options: [both, stays, yields], answer: yields, observeAt: split } }
+  - { id: split, slowly: true }
   - id: store
-    premise: [apart, deposed, no-answer]
     slowly: true
     goals: [stored]
     solution: ["ssh $(sh leader.sh) etcdctl put answer 42"]
@@ -58,19 +54,6 @@ steps:
       - ["ssh cp-1 etcdctl put answer 42"]
       - ["ssh cp-1 iptables -D INPUT 1", "ssh $(sh leader.sh) etcdctl put answer 42"]
   - { id: debrief }
-premises:
-  together: { etcdHealthy: 3 }
-  first: { etcdHealthy: 3, and: [{ etcdLeader: { machine: cp-3 } }] }
-  one-off: { etcdHealthy: 2, not: [{ process: { process: cp-3/etcd } }] }
-  website: { podsReady: { selector: app=web, count: 1 }, and: [{ process: { process: node-1/kubelet } }, { exists: pod/visitor }] }
-  no-answer: { etcdKey: { key: answer } }
-  alone: { process: { process: cp-1/etcd }, not: [{ process: { process: cp-2/etcd } }, { process: { process: cp-3/etcd } }] }
-  apart:
-    etcdHealthy: 2
-    and: [{ process: { process: cp-1/etcd } }, { process: { process: cp-2/etcd } }, { process: { process: cp-3/etcd } }]
-    not: [{ etcdHealthy: 3 }]
-  # Only a member that was cut off as the leader has missed an election. The eleventh value is the term.
-  deposed: { succeeds: "test $(for n in 1 2 3; do ssh cp-$n etcdctl endpoint status | cut -d, -f11; done | sort -u | wc -l) = 2" }
 goals:
   elected: { etcdLeader: { machine: cp-3, leads: false }, stableFor: 1s }
   writable: { etcdHealthy: 2, stableFor: 2s }

@@ -31,17 +31,13 @@ changeLog:
   - { en: "Monday: script restarted; it exits at once", es: "lunes: script reiniciado; termina al instante" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: predict, premise: running, ask: { options: [all, rest, error], answer: error, observeAt: resume, shownBy: ["required revision has been compacted"] } }
-  - { id: resume, premise: running }
-  - { id: catch-up, premise: running, ask: { options: [keys, last, nothing], answer: nothing, observeAt: watch-now, shownBy: ["0 changes"] } }
-  - { id: watch-now, premise: running }
-  - { id: list, premise: running }
-  - { id: fix, premise: running, goals: [bread, tea, jam, juice, milk, cake] }
+  - { id: predict, ask: { options: [all, rest, error], answer: error, observeAt: resume, shownBy: ["required revision has been compacted"] } }
+  - { id: resume }
+  - { id: catch-up, ask: { options: [keys, last, nothing], answer: nothing, observeAt: watch-now, shownBy: ["0 changes"] } }
+  - { id: watch-now }
+  - { id: list }
+  - { id: fix, goals: [bread, tea, jam, juice, milk, cake] }
   - { id: debrief }
-premises:
-  running:
-    etcdHealthy: 1
-    and: [{ file: { host: cp-1, path: /root/window.revision } }]
 goals:
   bread: { etcdKey: { key: /window/bread, sameAs: /prices/bread }, stableFor: 3s }
   cake:

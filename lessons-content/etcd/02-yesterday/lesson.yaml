@@ -33,21 +33,14 @@ changeLog:
   - { en: "14:20 etcd restored from the 13:45 snapshot, API server restarted", es: "14:20 etcd restaurado del snapshot de las 13:45, API server reiniciado" }
   - { en: "14:30 shop scaled to five: nothing happens", es: "14:30 shop escalado a cinco: no pasa nada" }
 steps:
-  - { id: look, premise: stuck, show: [cluster, shell] }
-  - { id: save, premise: stuck }
-  - { id: predict, premise: haunted, ask: { options: [gone, running, back], answer: running, observeAt: ghosts, shownBy: ["promo-"] } }
-  - { id: ghosts, premise: haunted }
-  - { id: suspect, premise: haunted, ask: { options: [kept, restarted, stopped], answer: stopped, observeAt: relist, shownBy: ["promo: 0"] } }
-  - { id: relist, premise: haunted }
-  - { id: fix, premise: stuck, goals: [scaled, quiet] }
+  - { id: look, show: [cluster, shell] }
+  - { id: save }
+  - { id: predict, ask: { options: [gone, running, back], answer: running, observeAt: ghosts, shownBy: ["promo-"] } }
+  - { id: ghosts }
+  - { id: suspect, ask: { options: [kept, restarted, stopped], answer: stopped, observeAt: relist, shownBy: ["promo: 0"] } }
+  - { id: relist }
+  - { id: fix, goals: [scaled, quiet] }
   - { id: debrief }
-premises:
-  stuck:
-    object: { target: deployment/shop, path: spec.replicas, equals: "5" }
-    and: [{ objects: { kind: pods, selector: app=shop, count: 2 } }, { etcdHealthy: 1 }, { process: { process: cp-1/kube-apiserver } }]
-  haunted:
-    containers: { pods: default/promo-, count: 3 }
-    not: [{ exists: deployment/promo }]
 goals:
   scaled:
     podsReady: { selector: "app=shop", count: 5, of: deployment/shop }

@@ -24,11 +24,9 @@ changeLog:
   - { en: "14:02 cp-2: maintenance begins; one manifest is moved aside", es: "14:02 cp-2: empieza el mantenimiento; se aparta un manifiesto" }
   - { en: "14:40 cp-3: the same", es: "14:40 cp-3: lo mismo" }
 steps:
-  - { id: look, premise: powered, show: [cluster, shell] }
-  - { id: fix, premise: powered, goals: [writable, members] }
+  - { id: look, show: [cluster, shell] }
+  - { id: fix, goals: [writable, members] }
   - { id: debrief }
-premises:
-  powered: { process: { process: cp-1/containerd }, and: [{ process: { process: cp-2/containerd } }, { process: { process: cp-3/containerd } }] }
 goals:
   writable: { apiWritable: true, stableFor: 5s }
   members: { etcdHealthy: 2, stableFor: 5s }

@@ -25,8 +25,8 @@ changeLog:
   - { en: "13:40 web: a slow page investigated; nothing found", es: "13:40 web: investigada una página lenta; sin hallazgos" }
   - { en: "14:02 web: restarted for new certificates", es: "14:02 web: reiniciado para renovar certificados" }
 steps:
-  - { id: page, premise: [monitored, failing], show: [cluster, shell] }
-  - { id: fix, premise: monitored, goals: [reachable] }
+  - { id: page, show: [cluster, shell] }
+  - { id: fix, goals: [reachable] }
   - { id: debrief }
 goals:
   reachable:
@@ -34,10 +34,6 @@ goals:
     and:
       - { podsReady: { namespace: kube-system, selector: k8s-app=kube-proxy, count: 4, owned: true } }
     stableFor: 10s
-premises:
-  # A cluster that an earlier release saved has another fault, and lacks this pod.
-  monitored: { exists: pod/monitor }
-  failing: { reach: { from: pod/client, to: "http://web/", status: 0 } }
 forbid: [{ deleted: service/web }]
 shortCuts: { recreate: refuse }
 hints:

@@ -24,10 +24,8 @@ marks: { at: node/node-2, en: node-2 lost its pod routes, es: node-2 perdió sus
 changeLog:
   - { en: "03:00 node-2: security updates, as every night; no reboot needed", es: "03:00 node-2: actualizaciones de seguridad, como cada noche; sin reinicio" }
   - { en: "07:30 weather: new version, installed from scratch, with three pods", es: "07:30 weather: versión nueva, instalada desde cero, con tres pods" }
-premises:
-  screen: { exists: pod/cabin, and: [{ exists: service/weather }] }
 steps:
-  - { id: page, premise: screen, show: [cluster, shell] }
+  - { id: page, show: [cluster, shell] }
   - { id: fix, goals: [cabin, hotel] }
   # The Service might lead to a pod on the caller's own node. hotel runs on node-2, whose route back was lost.
   - { id: debrief, picture: [close-up/pod-network, pod/cabin, pod/hotel] }

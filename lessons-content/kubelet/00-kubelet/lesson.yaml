@@ -28,34 +28,28 @@ picture: [close-up/kubelet, node/node-2, pod/hello]
 requests: visitor
 steps:
   - id: start
-    premise: working
     slowly: true
     goals: [ready]
     solution: ["kubectl apply -f hello.yaml"]
     decoys: [["grep -v limits: hello.yaml | kubectl apply -f -"]]
-  - { id: exits, premise: [working, running], ask: { options: [done, container, pod], answer: container, observeAt: kill } }
+  - { id: exits, ask: { options: [done, container, pod], answer: container, observeAt: kill } }
   - id: kill
-    premise: [working, running]
     slowly: true
     goals: [restarted]
     solution: ["ssh node-2 'crictl stop -t 5 $(crictl ps -q --name hello)'"]
     decoys: [["kubectl delete pod hello", "kubectl apply -f hello.yaml"], ["kubectl set image pod/hello hello=nginx:1.27"]]
   - id: who-limits
-    premise: [working, running, limited]
     ask: { options: [kubelet, kernel, nobody], answer: kernel, observeAt: cgroup, shownBy: ["exit code 137"] }
-  - { id: cgroup, premise: [working, running, limited], slowly: true, goals: [killed], solution: ["kubectl exec hello -- tail /dev/zero"] }
+  - { id: cgroup, slowly: true, goals: [killed], solution: ["kubectl exec hello -- tail /dev/zero"] }
   - id: status
-    premise: [working, running, out-of-memory]
     ask: { options: [restarted, error, stale], answer: stale, observeAt: stale, shownBy: ["1/1 Running"] }
-  - { id: stale, introduces: [lease], premise: [working, running] }
+  - { id: stale, introduces: [lease] }
   - id: fix
-    premise: unseen
     slowly: true
     goals: [runs]
     solution: ["ssh node-2 systemctl start kubelet"]
     decoys: [["kubectl apply -f hello.yaml"], ["ssh node-2 systemctl restart containerd"]]
   - id: static
-    premise: working
     picture: [close-up/kubelet, node/node-2]
     slowly: true
     goals: [static]
@@ -65,15 +59,6 @@ steps:
       - ["ssh node-2 cp menu.yaml /etc/kubernetes"]
       - ["kubectl run menu-node-2 --image=nginx:1.29 --annotations=kubernetes.io/config.source=file"]
   - { id: debrief }
-premises:
-  working: { process: { process: node-2/kubelet }, and: [{ process: { process: node-2/containerd } }] }
-  running: { containers: { pods: default/hello, host: node-2, count: 1 }, and: [{ like: { target: pod/hello, ready: true } }] }
-  limited: { like: { target: pod/hello, has: { spec: { containers: [{ resources: { limits: { memory: 64Mi } } }] } } } }
-  out-of-memory: { like: { target: pod/hello, has: { status: { containerStatuses: [{ lastState: { terminated: { reason: OOMKilled } } }] } } } }
-  unseen:
-    containers: { pods: default/hello, count: 0 }
-    and: [{ exists: pod/hello }, { containers: { pods: default/web-, host: node-2, count: 1 } }]
-    not: [{ process: { process: node-2/kubelet } }]
 goals:
   ready: { like: { target: pod/hello, ready: true, has: { spec: { nodeName: node-2, restartPolicy: Always, containers: [{ image: "nginx:1.29", resources: { limits: { memory: 64Mi } } }] } } }, stableFor: 0s }
   restarted:

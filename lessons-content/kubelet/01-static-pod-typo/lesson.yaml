@@ -25,19 +25,12 @@ picture: [machines, deployment/web]
 marks: { at: cp-1/kube-scheduler, en: its static pod does not run, es: su static pod no corre }
 changeLog:
   - { en: "09:15 cp-1: a file edited by hand, “just a comment”", es: "09:15 cp-1: un archivo editado a mano, «solo un comentario»" }
-premises:
-  waiting:
-    objects: { kind: pods, selector: app=web, where: { spec: { nodeName: null } }, count: 2 }
-    and: [{ object: { target: deployment/web, path: spec.replicas, equals: "4" } }]
-  # The sentence of a premise must not name the cause before the learner has found it.
-  untouched: { process: { process: cp-1/kube-apiserver }, and: [{ process: { process: cp-1/kubelet } }], not: [{ process: { process: cp-1/kube-scheduler } }] }
-  four: { object: { target: deployment/web, path: spec.replicas, equals: "4" } }
 steps:
-  - { id: look, show: [cluster, shell], premise: [waiting, untouched] }
-  - { id: predict, premise: [waiting, untouched], ask: { options: [no-room, scheduler, images, kubelets], answer: scheduler, evidence: ["Events: <none>", 'no kind "Pdo"', "kind: Pdo"], observeAt: evidence } }
-  - { id: evidence, premise: untouched }
-  - { id: returns, premise: [waiting, untouched], ask: { options: [missed, placed, replaced], answer: placed, observeAt: fix, testedBy: [{ notRun: "delete pod" }, { notRun: "rollout restart" }] } }
-  - { id: fix, premise: four, goals: [scheduled, scheduler] }
+  - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [no-room, scheduler, images, kubelets], answer: scheduler, evidence: ["Events: <none>", 'no kind "Pdo"', "kind: Pdo"], observeAt: evidence } }
+  - { id: evidence }
+  - { id: returns, ask: { options: [missed, placed, replaced], answer: placed, observeAt: fix, testedBy: [{ notRun: "delete pod" }, { notRun: "rollout restart" }] } }
+  - { id: fix, goals: [scheduled, scheduler] }
   - { id: debrief }
 goals:
   scheduled: { podsReady: { namespace: default, selector: app=web, count: 4, of: deployment/web }, stableFor: 5s }

@@ -21,20 +21,14 @@ world:
   manifests: [shop.yaml]
 picture: [chart/container, deployment/shop]
 marks: { at: deployment/shop, en: liveness probe waits 20 s; start takes 30, es: liveness espera 20 s; arrancar tarda 30 }
-premises:
-  looping:
-    like: { target: deployment/shop, has: { spec: { template: { spec: { containers: [{ startupProbe: null, livenessProbe: { initialDelaySeconds: 5, periodSeconds: 5, failureThreshold: 3 } }] } } } } }
-    not:
-      - { podsReady: { selector: app=shop, count: 1 } }
-      - { objects: { kind: pods, selector: app=shop, where: { status: { containerStatuses: [{ lastState: { terminated: { reason: Error } } }] } }, count: 0 } }
 steps:
-  - { id: look, show: [cluster, shell], premise: looping, ask: { options: [program, readiness, liveness], answer: liveness, observeAt: events, shownBy: ["failed liveness probe"] } }
-  - { id: events, premise: looping }
-  - { id: predict, premise: looping, ask: { options: [warms-up, never, gives-up], answer: never, observeAt: wait, shownBy: ["0/1"] } }
-  - { id: wait, premise: looping }
-  - { id: suspect, premise: looping, ask: { options: [memory, signal, probe], answer: signal, observeAt: exit, shownBy: ["137"] } }
-  - { id: exit, premise: looping }
-  - { id: probe, premise: looping, picture: [close-up/kubelet, deployment/shop] }
+  - { id: look, show: [cluster, shell], ask: { options: [program, readiness, liveness], answer: liveness, observeAt: events, shownBy: ["failed liveness probe"] } }
+  - { id: events }
+  - { id: predict, ask: { options: [warms-up, never, gives-up], answer: never, observeAt: wait, shownBy: ["0/1"] } }
+  - { id: wait }
+  - { id: suspect, ask: { options: [memory, signal, probe], answer: signal, observeAt: exit, shownBy: ["137"] } }
+  - { id: exit }
+  - { id: probe, picture: [close-up/kubelet, deployment/shop] }
   - { id: fix, goals: [open, watched] }
   - { id: debrief }
 goals:

@@ -22,11 +22,9 @@ picture: [deployment/cafe, close-up/kubelet]
 marks: { at: deployment/cafe, en: "liveness probe calls orders, which is off", es: "su liveness llama a orders, que está apagado" }
 changeLog:
   - { en: "14:00 orders: closed for an hour, its database is being moved; announced and agreed", es: "14:00 orders: cerrado una hora, se está mudando su base de datos; avisado y acordado" }
-premises:
-  three: { object: { target: deployment/cafe, path: spec.replicas, equals: "3" } }
 steps:
-  - { id: look, premise: [three, moving], show: [cluster, shell] }
-  - { id: fix, premise: three, goals: [open, moving] }
+  - { id: look, show: [cluster, shell] }
+  - { id: fix, goals: [open, moving] }
   - { id: debrief }
 goals:
   open:

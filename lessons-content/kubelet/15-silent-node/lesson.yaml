@@ -23,7 +23,7 @@ world:
 picture: [close-up/kubelet, node/node-2, deployment/web]
 requests: visitor
 steps:
-  - { id: lease, premise: healthy, ask: { options: [ready, not-ready, removed], answer: not-ready, observeAt: cut } }
+  - { id: lease, ask: { options: [ready, not-ready, removed], answer: not-ready, observeAt: cut } }
   - id: cut
     premise: healthy
     holdClock: true
@@ -42,11 +42,9 @@ steps:
     ask: { options: [two, three, four], answer: four, observeAt: evict }
   - { id: evict, premise: [only-one, kept], holdClock: true, goals: [replaced], solution: ["sleep 310; kubectl get pods -l app=web"] }
   - id: force
-    premise: [only-one, evicted, extra]
     ask: { options: [kills, object, waits], answer: object, observeAt: forced, shownBy: ["Running nginx"] }
-  - { id: forced, premise: [only-one, evicted, extra] }
+  - { id: forced }
   - id: fix
-    premise: [only-one, extra]
     slowly: true
     goals: [three]
     solution: ["ssh node-2 iptables -D OUTPUT 1"]
@@ -54,7 +52,6 @@ steps:
       - ["kubectl rollout restart deployment web"]
       - ["ssh node-2 'crictl stop $(crictl ps -q --name nginx)'"]
   - id: clear
-    premise: recovered
     picture: [close-up/kubelet, node/node-1]
     slowly: true
     goals: [cleared]
@@ -69,13 +66,6 @@ premises:
   kept:
     objects: { kind: pods, selector: app=web, count: 3 }
     and: [{ objects: { kind: pods, selector: app=web, where: { spec: { nodeName: node-2 } }, count: 1 } }]
-  # The other predicates do not count a pod that is being deleted.
-  evicted: { succeeds: "kubectl get pods -l app=web --field-selector spec.nodeName=node-2 | grep -q Terminating" }
-  extra: { containers: { pods: default/web-, count: 4 }, and: [{ podsReady: { selector: app=web, count: 3 } }] }
-  recovered:
-    nodesReady: 4
-    and: [{ containers: { pods: default/web-, count: 3 } }]
-    not: [{ containers: { pods: default/web-, host: node-1, count: 0 } }]
 goals:
   silent:
     like: { target: node/node-2, has: { spec: { taints: [{ key: node.kubernetes.io/unreachable, effect: NoExecute }] }, status: { conditions: [{ type: Ready, status: Unknown }] } } }

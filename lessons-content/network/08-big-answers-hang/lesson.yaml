@@ -26,10 +26,10 @@ changeLog:
   - { en: "09:30 node-1: network card prepared for the trial of the new VPN", es: "09:30 node-1: tarjeta de red preparada para la prueba de la VPN nueva" }
   - { en: "10:15 library: new edition of Moby-Dick, with 400 lines", es: "10:15 library: edición nueva de Moby Dick, con 400 líneas" }
 steps:
-  - { id: page, premise: hanging, picture: [pod/ana, service/library, nodes], show: [cluster, shell] }
-  - { id: predict, premise: [hanging, beside], ask: { options: [hangs, whole, part], answer: whole, observeAt: cross, shownBy: ["Line 400:"] } }
-  - { id: cross, premise: [hanging, beside] }
-  - { id: tunnel, premise: hanging, picture: [close-up/pod-network, pod/ana, service/library] }
+  - { id: page, picture: [pod/ana, service/library, nodes], show: [cluster, shell] }
+  - { id: predict, ask: { options: [hangs, whole, part], answer: whole, observeAt: cross, shownBy: ["Line 400:"] } }
+  - { id: cross }
+  - { id: tunnel, picture: [close-up/pod-network, pod/ana, service/library] }
   - { id: fix, goals: [book] }
   - { id: debrief }
 goals:
@@ -42,11 +42,6 @@ goals:
           lines=$(kubectl exec ana -- wget -qO- -T 3 http://10.96.0.60/book | grep -c whale)
           [ $lines -ge 400 ] || found "The book has 400 lines, and ana gets $lines." "El libro tiene 400 líneas, y ana recibe $lines."
     stableFor: 5s
-premises:
-  hanging:
-    reach: { from: pod/ana, to: "http://10.96.0.60/first-line" }
-    and: [{ reach: { from: pod/ana, to: "http://10.96.0.60/book", status: 0 } }]
-  beside: { containers: { pods: default/ben, host: node-2, count: 1 }, and: [{ object: { target: deployment/library, path: spec.template.spec.nodeName, equals: node-2 } }] }
 forbid:
   - { deleted: service/library }
 hints:

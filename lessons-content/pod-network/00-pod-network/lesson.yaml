@@ -21,16 +21,14 @@ world:
 picture: [close-up/pod-network, pod/visitor, pod/web]
 requests: visitor
 steps:
-  - { id: local, premise: [serving, visited], ask: { options: [one, pod, node], answer: pod, observeAt: pause, shownBy: ["<title>Welcome"] } }
-  - { id: pause, premise: serving }
+  - { id: local, ask: { options: [one, pod, node], answer: pod, observeAt: pause, shownBy: ["<title>Welcome"] } }
+  - { id: pause }
   - id: cable
     introduces: [veth]
-    premise: [serving, visited]
     goals: [cut]
     solution: ["ssh node-1 ip link delete $(ssh node-1 ip link | grep -om1 'veth[0-9a-f]*')"]
     decoys: [["ssh node-1 ip route del 10.244.2.0/24"], ["kubectl delete pod visitor"], ["ssh node-1 ip link delete cni0"]]
   - id: plug
-    premise: [serving, cut]
     goals: [plugged]
     marks: { at: pod/visitor, en: its sandbox has no veth, es: su sandbox no tiene veth }
     solution: ["ssh node-1 'crictl stopp $(crictl pods -q --name visitor)'"]
@@ -39,10 +37,9 @@ steps:
       - ["ssh node-1 systemctl restart kubelet"]
       - ["ssh node-1 systemctl restart containerd"]
       - ["kubectl delete pod visitor", "kubectl apply -f visitor.yaml"]
-  - { id: route, introduces: [routes], premise: [serving, visited] }
-  - { id: back, premise: [serving, visited], ask: { options: [same, repair, lost], answer: lost, observeAt: break } }
+  - { id: route, introduces: [routes] }
+  - { id: back, ask: { options: [same, repair, lost], answer: lost, observeAt: break } }
   - id: break
-    premise: [serving, visited]
     slowly: true
     goals: [lost]
     solution: ["ssh node-2 ip route del 10.244.1.0/24"]
@@ -52,7 +49,6 @@ steps:
       - ["ssh node-2 ip route del 10.244.2.0/24", "ssh node-2 ip route del 10.244.1.0/24"]
       - ["ssh node-1 ip route del 10.244.2.0/24", "ssh node-2 ip route del 10.244.1.0/24"]
   - id: fix
-    premise: [serving, lost]
     goals: [answered]
     solution: ["ssh node-2 ip route add 10.244.1.0/24 via 192.168.56.21"]
     decoys:
@@ -60,7 +56,6 @@ steps:
       - ["ssh node-2 systemctl restart kubelet"]
       - ["ssh node-2 ip route add $(kubectl get pod visitor -o jsonpath='{.status.podIP}') via 192.168.56.21"]
   - id: names
-    premise: [serving, visited, named]
     picture: [close-up/pod-network, pod/visitor, service/kube-system/kube-dns]
     goals: [nameless]
     # New pods of CoreDNS run on other nodes, to which node-1 still has routes.
@@ -121,12 +116,6 @@ goals:
           ! ssh node-1 ip route get $dns 2>&1 | grep -q 192.168.56.11 || ! ssh cp-1 ip route get $visitor 2>&1 | grep -q 192.168.56.21 ||
             found 'The routes to CoreDNS and back are unchanged.' 'Las rutas de ida y vuelta a CoreDNS no han cambiado.'
     stableFor: 3s
-premises:
-  serving: { like: { target: pod/web, ready: true, has: { spec: { nodeName: node-2 } } }, and: [{ containers: { pods: default/web, host: node-2, count: 2 } }] }
-  visited: { log: { pods: default/visitor, has: ok, within: 3s }, and: [{ containers: { pods: default/visitor, host: node-1, count: 1 } }] }
-  named:
-    containers: { pods: kube-system/coredns-, host: cp-1, count: 2 }
-    and: [{ objects: { kind: pods, namespace: kube-system, selector: k8s-app=kube-dns, count: 2 } }, { reach: { from: pod/visitor, to: "http://web/", status: 200 } }]
 staysBroken: [10.244.0.0/24]   # the last task deletes this route
 hints:
   - { when: { exists: pod/visitor, met: false }, say: apply, goals: [cut, plugged, lost, answered, nameless] }

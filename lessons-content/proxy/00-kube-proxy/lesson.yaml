@@ -26,28 +26,25 @@ world:
 picture: [close-up/packet, service/web, pod/visitor]
 requests: visitor
 steps:
-  - { id: call, premise: [proxied, served], slowly: true }
-  - { id: choice, introduces: [chains], premise: [proxied, one], ask: { options: [turns, load, chance], answer: chance, observeAt: scale } }
+  - { id: call, slowly: true }
+  - { id: choice, introduces: [chains], ask: { options: [turns, load, chance], answer: chance, observeAt: scale } }
   - id: scale
     introduces: [endpoint-slice]
-    premise: [proxied, served]
     slowly: true
     goals: [three]
     solution: ["kubectl scale deployment web --replicas=3"]
     decoys:
       - ["kubectl scale deployment web --replicas=5"]
       - ["kubectl scale deployment web --replicas=2", "kubectl run extra --image=nginx:1.27 --labels=app=web"]
-  - { id: odds, premise: [proxied, trio, chatting], ask: { options: [spread, same, cut], answer: same, observeAt: conntrack, shownBy: [ESTABLISHED src=] } }
-  - { id: conntrack, introduces: [conntrack], premise: [proxied, trio, chatting] }
-  - { id: without, premise: [proxied, served], ask: { options: [fail, expire, work], answer: work, observeAt: stop } }
+  - { id: odds, ask: { options: [spread, same, cut], answer: same, observeAt: conntrack, shownBy: [ESTABLISHED src=] } }
+  - { id: conntrack, introduces: [conntrack] }
+  - { id: without, ask: { options: [fail, expire, work], answer: work, observeAt: stop } }
   - id: stop
-    premise: served
     slowly: true
     goals: [stopped]
     solution: ["kubectl -n kube-system patch ds kube-proxy --patch-file nowhere.yaml"]
     decoys: [["kubectl -n kube-system delete ds kube-proxy"]]
   - id: stale
-    premise: [stopped, served]
     slowly: true
     goals: [failing]
     solution: ["kubectl delete $(kubectl get pods -l app=web -o name | head -1)"]
@@ -56,7 +53,6 @@ steps:
       - ["kubectl scale deployment web --replicas=0"]
       - ["ssh node-1 iptables -t nat -F KUBE-SERVICES"]
   - id: fix
-    premise: [stopped, outdated]
     slowly: true
     goals: [current]
     solution: ["kubectl -n kube-system rollout undo ds kube-proxy"]
@@ -79,13 +75,6 @@ goals:
     podsReady: { namespace: kube-system, selector: k8s-app=kube-proxy, count: 4, owned: true }
     and: [{ reach: { from: pod/visitor, to: "http://10.96.0.80/" } }]
     stableFor: 3s
-premises:
-  proxied: { containers: { pods: kube-system/kube-proxy-, count: 4 } }
-  one: { object: { target: deployment/web, path: spec.replicas, equals: "1" }, and: [{ endpoints: { target: service/web, of: [deployment/web] } }] }
-  trio: { object: { target: deployment/web, path: spec.replicas, equals: "3" }, and: [{ podsReady: { selector: app=web, count: 3, of: deployment/web } }] }
-  chatting: { like: { target: pod/chat, ready: true, has: { spec: { nodeName: node-2 } } }, and: [{ log: { pods: default/web-, has: "/?chat", within: 10s } }] }
-  served: { endpoints: { target: service/web, of: [deployment/web] }, and: [{ log: { pods: default/visitor, has: ok, within: 10s } }] }
-  outdated: { log: { pods: default/visitor, has: failed, within: 60s }, and: [*stale] }
 shortCuts: { recreate: remark, impostor: right }
 hints:
   - { say: scale, goals: [three] }

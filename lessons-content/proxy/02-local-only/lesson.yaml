@@ -26,26 +26,17 @@ picture: [close-up/packet, laptop, service/whoami]
 marks: { at: service/shop, en: one node has no local pod, es: un nodo sin pod local }
 steps:
   - { id: look, show: [cluster, shell], ask: { options: [visitor, service, node], answer: node, observeAt: source, shownBy: ["RemoteAddr: 192.168.56.21:"] } }
-  - { id: source, premise: echoing }
-  - { id: predict, premise: [local, uneven], picture: [close-up/packet, service/shop, laptop], ask: { options: [forwarded, refused, timeout], answer: timeout, observeAt: knock, shownBy: ["curl: (28)"] } }
-  - { id: knock, premise: [local, uneven], slowly: true }
+  - { id: source }
+  - { id: predict, picture: [close-up/packet, service/shop, laptop], ask: { options: [forwarded, refused, timeout], answer: timeout, observeAt: knock, shownBy: ["curl: (28)"] } }
+  - { id: knock, slowly: true }
   # Without a caller, the picture stays with the node that the learner has called last.
-  - { id: suspect, premise: [local, uneven, called], picture: [close-up/packet, service/shop] }
+  - { id: suspect, picture: [close-up/packet, service/shop] }
   - { id: fix, goals: [one, two, three] }
   - { id: debrief }
 goals:
   one: { reach: { from: laptop, to: "http://node-1:30080/", status: 200, says: nginx }, stableFor: 5s }
   two: { reach: { from: laptop, to: "http://node-2:30080/", status: 200, says: nginx }, stableFor: 5s }
   three: { reach: { from: laptop, to: "http://node-3:30080/", status: 200, says: nginx }, stableFor: 5s }
-premises:
-  echoing:
-    like: { target: service/whoami, has: { spec: { externalTrafficPolicy: Cluster } } }
-    and: [{ reach: { from: laptop, to: "http://node-1:30090/" } }]
-  local: { object: { target: service/shop, path: spec.externalTrafficPolicy, equals: Local } }
-  uneven:
-    reach: { from: laptop, to: "http://node-1:30080/" }
-    and: [{ objects: { kind: pods, selector: app=shop, where: { spec: { nodeName: node-3 } }, count: 0 } }, { nodesReady: 4 }]
-  called: { log: { pods: default/shop-, has: "192.168.56.1 " } }
 forbid: [{ deleted: service/shop }, { deleted: deployment/shop }]
 shortCuts: { impostor: refuse, recreate: refuse }
 hints:

@@ -33,39 +33,24 @@ world:
         sleep 8
 picture: [close-up/packet, service/web, pod/visitor]
 requests: visitor
-premises:
-  plain:
-    like: { target: deployment/web, has: { spec: { template: { spec: { containers: [{ lifecycle: { preStop: null } }] } } } } }
-  visited:
-    podsReady: { selector: app=web, count: 1, of: deployment/web }
-    and: [{ log: { pods: default/visitor, has: ok, within: 10s } }]
-  five:
-    like: { target: deployment/web, has: { spec: { template: { spec: { containers: [{ lifecycle: { preStop: { $any: [{ sleep: { seconds: 5 } }, { exec: { $has: "5" } }] } } }] } } } } }
-  ten:
-    object: { target: deployment/web, path: spec.template.spec.terminationGracePeriodSeconds, equals: "10" }
-    and: [{ podsReady: { selector: app=web, count: 1, of: deployment/web, runs: saved } }]
 steps:
-  - { id: race, premise: [plain, visited], ask: { options: [waits, retries, some], answer: some, observeAt: roll } }
+  - { id: race, ask: { options: [waits, retries, some], answer: some, observeAt: roll } }
   - id: roll
     slowly: true
-    premise: [plain, visited]
     goals: [lost]
     solution: ["kubectl rollout restart deployment web"]
     decoys: [["kubectl scale deployment web --replicas=0", "sleep 15", "kubectl scale deployment web --replicas=2"]]
   - id: hook
-    premise: plain
     goals: [hooked]
     solution: ["kubectl patch deployment web --patch-file pre-stop.yaml"]
-  - { id: meanwhile, premise: [five, visited], ask: { options: [later, hang, served], answer: served, observeAt: again } }
+  - { id: meanwhile, ask: { options: [later, hang, served], answer: served, observeAt: again } }
   - id: again
     slowly: true
-    premise: [five, visited]
     goals: [replaced]
     solution: ["kubectl rollout restart deployment web"]
-  - { id: grace, premise: [five, ten], ask: { options: [after, waits, killed], answer: killed, observeAt: stop, shownBy: ["SIGTERM: saving"] } }
-  - { id: stop, premise: [five, ten] }
+  - { id: grace, ask: { options: [after, waits, killed], answer: killed, observeAt: stop, shownBy: ["SIGTERM: saving"] } }
+  - { id: stop }
   - id: fix
-    premise: ten
     goals: [saved]
     solution: ["kubectl patch deployment web -p '{\"spec\":{\"template\":{\"spec\":{\"terminationGracePeriodSeconds\":20}}}}'"]
     decoys:

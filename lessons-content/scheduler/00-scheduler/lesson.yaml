@@ -36,13 +36,12 @@ world:
 picture: [close-up/scheduler, deployment/batch, pod/urgent]
 requests: visitor
 steps:
-  - { id: place, premise: [works, two-workers, sized], slowly: true, goals: [placed], shortCuts: { impostor: remark }, solution: ["kubectl scale deployment batch --replicas=1"], decoys: [["kubectl scale deployment batch --replicas=5"]] }
-  - { id: how-many, premise: [works, two-workers, sized, few], ask: { options: [idle, sum, four], answer: four, observeAt: fill } }
-  - { id: fill, premise: [works, two-workers, sized], slowly: true, goals: [filled], solution: ["kubectl scale deployment batch --replicas=5"], decoys: [["kubectl scale deployment batch --replicas=6"]] }
-  - { id: priority, premise: [works, two-workers, full, calm], ask: { options: [first, squeezes, evicts], answer: evicts, observeAt: preempt } }
-  - { id: preempt, premise: [works, two-workers, displaced, full], slowly: true, goals: [urgent], shortCuts: { impostor: right }, solution: ["kubectl apply -f urgent.yaml"], decoys: [["kubectl run urgent --image=nginx:1.27"], ["grep -v resources urgent.yaml | kubectl apply -f -"]] }
+  - { id: place, slowly: true, goals: [placed], shortCuts: { impostor: remark }, solution: ["kubectl scale deployment batch --replicas=1"], decoys: [["kubectl scale deployment batch --replicas=5"]] }
+  - { id: how-many, ask: { options: [idle, sum, four], answer: four, observeAt: fill } }
+  - { id: fill, slowly: true, goals: [filled], solution: ["kubectl scale deployment batch --replicas=5"], decoys: [["kubectl scale deployment batch --replicas=6"]] }
+  - { id: priority, ask: { options: [first, squeezes, evicts], answer: evicts, observeAt: preempt } }
+  - { id: preempt, slowly: true, goals: [urgent], shortCuts: { impostor: right }, solution: ["kubectl apply -f urgent.yaml"], decoys: [["kubectl run urgent --image=nginx:1.27"], ["grep -v resources urgent.yaml | kubectl apply -f -"]] }
   - id: fit
-    premise: [works, two-workers, urgent, displaced]
     picture: [close-up/scheduler, deployment/batch]
     slowly: true
     goals: [fitted]
@@ -55,12 +54,10 @@ steps:
       - ["kubectl uncordon node-3"]
       - ["kubectl delete pod shop blog", "kubectl delete deployment metrics-server -n kube-system"]
   - id: once
-    premise: [works, two-workers, running]
     picture: [nodes, deployment/batch]
     ask: { options: [evens, busy, none], answer: none, observeAt: empty, shownBy: ["No resources found in default namespace"] }
-  - { id: empty, premise: [works, two-workers, running] }
+  - { id: empty }
   - id: steer
-    premise: [works, back]
     picture: [close-up/scheduler, deployment/batch]
     slowly: true
     goals: [steered]
@@ -92,36 +89,6 @@ goals:
     and:
       - { like: { target: deployment/batch, has: { spec: { replicas: 5, template: { spec: { $not: { $any: [{ $has: node-1 }, { $has: node-2 }, { $has: node-3 }] } } } } } } }
     stableFor: 1s
-premises:
-  works:
-    nodesReady: 4
-    and:
-      - { process: { process: cp-1/kube-scheduler } }
-      - { process: { process: cp-1/kube-controller-manager } }
-      # A node stays Ready for most of a minute after it has stopped.
-      - { process: { process: node-1/kubelet } }
-      - { process: { process: node-2/kubelet } }
-      - { process: { process: node-3/kubelet } }
-  two-workers:
-    objects: { kind: nodes, namespace: "", where: { spec: { taints: null } }, names: [node-1, node-2] }
-  sized:
-    like: { target: deployment/batch, has: { spec: { template: { spec: { containers: [{ resources: { requests: { cpu: 2 } } }] } } } } }
-    and: [{ exists: pod/shop }, { exists: pod/blog }]
-    not: [{ exists: pod/urgent }]
-  few: { like: { target: deployment/batch, has: { spec: { replicas: { $any: [1, 2, 3, 4] } } } } }
-  full:
-    like: { target: deployment/batch, has: { spec: { replicas: { $atLeast: 5 }, template: { spec: { containers: [{ resources: { requests: { cpu: 2 } } }] } } } } }
-    not: [{ objects: { kind: pods, selector: app=batch, where: { spec: { nodeName: null } }, count: 0 } }]
-  calm: { objects: { kind: pods, where: { metadata: { name: urgent } }, count: 0 } }
-  displaced:
-    like: { target: deployment/batch, has: { spec: { replicas: { $atLeast: 5 } } } }
-    not: [{ objects: { kind: pods, selector: app=batch, where: { spec: { nodeName: null } }, count: 0 } }]
-  running:
-    podsReady: { selector: app=batch, count: 5, of: deployment/batch }
-    and: [{ objects: { kind: pods, where: { spec: { nodeName: { $any: [null, node-3] } } }, count: 0 } }]
-  back:
-    like: { target: node/node-3, has: { spec: { taints: null } } }
-    and: [{ objects: { kind: pods, selector: app=batch, where: { spec: { nodeName: node-3 } }, count: 0 } }, { exists: deployment/batch }]
 shortCuts: { recreate: right }
 hints:
   - { say: scale, goals: [placed, filled] }

@@ -25,12 +25,8 @@ marks: { at: deployment/web, en: "one pod per node, and none may stop", es: "un 
 changeLog:
   - { en: "10:00 web: never two of its pods on one node any more", es: "10:00 web: nunca más dos de sus pods en un mismo nodo" }
   - { en: "10:05 web: version 1.28 rolled out", es: "10:05 web: desplegada la versión 1.28" }
-premises:
-  stuck:
-    like: { target: deployment/web, has: { spec: { template: { spec: { containers: [{ image: "nginx:1.28" }] } } } } }
-    not: [{ like: { target: deployment/web, ready: true } }]
 steps:
-  - { id: look, premise: stuck, show: [cluster, shell] }
+  - { id: look, show: [cluster, shell] }
   - { id: fix, goals: [version, rollout, ready] }
   - { id: debrief }
 goals:

@@ -30,10 +30,9 @@ changeLog:
   - { en: "Fri 17:00 node-2: a fast new disk (SSD) installed for the wedding pictures", es: "Vie 17:00 node-2: instalado un disco nuevo y rápido (SSD) para las fotos de bodas" }
   - { en: "Sun 09:00 gallery: new website; must run on the node with the fast disk", es: "Dom 09:00 gallery: sitio web nuevo; tiene que correr en el nodo del disco rápido" }
 steps:
-  - { id: look, premise: [works, waiting], show: [cluster, shell] }
-  - { id: predict, premise: [works, waiting], ask: { options: [delete, apply, nothing], answer: nothing, observeAt: fix, testedBy: [{ object: { target: node/node-2, path: metadata.labels.disk, equals: ssd } }, { notRun: "delete pod" }] } }
+  - { id: look, show: [cluster, shell] }
+  - { id: predict, ask: { options: [delete, apply, nothing], answer: nothing, observeAt: fix, testedBy: [{ object: { target: node/node-2, path: metadata.labels.disk, equals: ssd } }, { notRun: "delete pod" }] } }
   - id: fix
-    premise: works
     slowly: true
     goals: [open]
     solution: ["kubectl get nodes -L disk", "kubectl label node node-2 disk=ssd"]
@@ -42,23 +41,20 @@ steps:
       - ["kubectl rollout restart deployment gallery"]
       - ["kubectl label pods -l app=gallery disk=ssd"]
       - ["kubectl scale deployment gallery --replicas=4"]
-  - { id: named, premise: [works, unnamed], ask: { options: [waits, rejected, runs], answer: runs, observeAt: bypass } }
+  - { id: named, ask: { options: [waits, rejected, runs], answer: runs, observeAt: bypass } }
   - id: bypass
-    premise: works
     goals: [direct]
     shortCuts: { impostor: right }
     solution: ["kubectl taint node node-2 photos:NoSchedule", "kubectl run direct --image=redis --overrides='{\"spec\":{\"nodeName\":\"node-2\"}}'"]
     decoys: [["kubectl delete pod direct --ignore-not-found", "kubectl run direct --image=redis"]]
-  - { id: tolerates, premise: [works, reserved, no-guest], ask: { options: [only, prefers, any], answer: any, observeAt: guest } }
+  - { id: tolerates, ask: { options: [only, prefers, any], answer: any, observeAt: guest } }
   - id: guest
-    premise: [works, reserved]
     slowly: true
     goals: [guest]
     shortCuts: { impostor: right }
     solution: ["kubectl run guest --image=httpd:2.4 --overrides='{\"spec\":{\"tolerations\":[{\"key\":\"photos\"}]}}'"]
     decoys: [["kubectl delete pod guest --ignore-not-found", "kubectl run guest --image=httpd:2.4"]]
   - id: grow
-    premise: [works, reserved, elsewhere]
     goals: [grown]
     marks: { at: deployment/gallery, en: no toleration for the taint photos, es: sin toleration para el taint photos }
     solution: ["kubectl patch deployment gallery -p 'spec: {replicas: 3, template: {spec: {tolerations: [{key: photos}]}}}'"]
@@ -88,17 +84,6 @@ goals:
       - { like: { target: node/node-2, has: { spec: { taints: [{ key: photos, effect: NoSchedule }] } } } }
       - { like: { target: deployment/gallery, ready: true, has: { spec: { replicas: 3, template: { spec: { nodeName: null, $any: [{ nodeSelector: { $not: null } }, { affinity: { $not: null } }] } } } } } }
     stableFor: 3s
-premises:
-  works: { nodesReady: 4, and: [{ process: { process: cp-1/kube-scheduler } }, { exists: deployment/gallery }] }
-  waiting:
-    like: { target: deployment/gallery, has: { spec: { template: { spec: { nodeSelector: { disk: ssd } } } } } }
-    and: [{ objects: { kind: nodes, namespace: "", selector: disk=ssd, count: 0 } }]
-  unnamed: { objects: { kind: pods, where: { metadata: { name: direct } }, count: 0 } }
-  reserved:
-    like: { target: node/node-2, has: { spec: { taints: { $only: [{ key: photos, effect: NoSchedule }] } } } }
-    and: [{ like: { target: node/node-1, has: { spec: { taints: null } } } }, { like: { target: node/node-3, has: { spec: { taints: null } } } }]
-  no-guest: { objects: { kind: pods, where: { metadata: { name: guest } }, count: 0 } }
-  elsewhere: { like: { target: pod/guest, has: { spec: { nodeName: { $any: [node-1, node-3] } } } } }
 shortCuts: { recreate: right }
 hints:
   - { when: { run: "taint" }, say: taint, goals: [open] }

@@ -34,33 +34,17 @@ changeLog:
   - { en: "Mon nodes: idle ones may now be switched off at night; saves 300 a month", es: "Lun nodos: de noche se pueden apagar los desocupados; ahorra 300 al mes" }
   - { en: "Fri 09:00 flowers: three pods, so that one node may fail on the day of the weddings", es: "Vie 09:00 flowers: tres pods, para que pueda fallar un nodo el día de las bodas" }
 steps:
-  - { id: predict, premise: [packing, together], show: [cluster, shell], ask: { options: [emptiest, same, chance], answer: same, observeAt: try } }
-  - { id: try, premise: [packing, together], slowly: true }
-  - { id: weights, premise: [packing, together, no-tulips], ask: { options: [spread, two, together], answer: together, observeAt: prefer } }
-  - { id: prefer, premise: [packing, together, no-tulips], slowly: true }
-  - { id: required, premise: [workers, bunched, no-cart], ask: { options: [shares, waits, refused], answer: waits, observeAt: apart } }
-  - { id: apart, premise: [workers, no-cart], slowly: true }
-  - { id: surge, premise: [fourth, defaults], ask: { options: [removes, adds, moves], answer: adds, observeAt: fix, testedBy: [{ like: { target: deployment/flowers, has: { spec: { strategy: { rollingUpdate: { maxSurge: 25%, maxUnavailable: 25% } } } } } }] } }
+  - { id: predict, show: [cluster, shell], ask: { options: [emptiest, same, chance], answer: same, observeAt: try } }
+  - { id: try, slowly: true }
+  - { id: weights, ask: { options: [spread, two, together], answer: together, observeAt: prefer } }
+  - { id: prefer, slowly: true }
+  - { id: required, ask: { options: [shares, waits, refused], answer: waits, observeAt: apart } }
+  - { id: apart, slowly: true }
+  - { id: surge, ask: { options: [removes, adds, moves], answer: adds, observeAt: fix, testedBy: [{ like: { target: deployment/flowers, has: { spec: { strategy: { rollingUpdate: { maxSurge: 25%, maxUnavailable: 25% } } } } } }] } }
   - { id: fix, picture: [close-up/scheduler, deployment/flowers], goals: [spread] }
   - { id: debrief }
 goals:
   spread: { podsReady: { namespace: default, selector: app=flowers, count: 3, nodes: 2, of: deployment/flowers }, stableFor: 8s }
-premises:
-  packing:
-    setting: { of: cp-1/kube-scheduler, name: args.NodeResourcesFit.scoringStrategy.type, equals: MostAllocated }
-    and: [{ objects: { kind: nodes, namespace: "", where: { spec: { taints: null } }, count: 3 } }]
-  together:
-    podsReady: { selector: app=flowers, count: 3, of: deployment/flowers }
-    and: [{ like: { target: deployment/flowers, has: { spec: { template: { spec: { affinity: null, topologySpreadConstraints: null } } } } } }]
-    not: [{ podsReady: { selector: app=flowers, count: 2, nodes: 2 } }]
-  workers:
-    objects: { kind: nodes, namespace: "", where: { spec: { taints: null } }, count: 3 }
-    and: [{ process: { process: cp-1/kube-scheduler } }]
-  no-tulips: { objects: { kind: pods, selector: app=tulips, count: 0 } }
-  bunched: { podsReady: { selector: app=tulips, count: 2 }, not: [{ podsReady: { selector: app=tulips, count: 2, nodes: 2 } }] }
-  no-cart: { objects: { kind: pods, selector: app=cart, count: 0 } }
-  fourth: { objects: { kind: pods, selector: app=cart, where: { spec: { nodeName: null } }, count: 1 } }
-  defaults: { like: { target: deployment/flowers, has: { spec: { replicas: 3, strategy: { rollingUpdate: { maxSurge: 25%, maxUnavailable: 25% } } } } } }
 shortCuts: { recreate: remark }
 hints:
   - { when: { run: "preferred" }, say: wish }

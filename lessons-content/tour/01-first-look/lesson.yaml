@@ -22,12 +22,9 @@ world:
 picture: [nodes, service/web, deployment/web]
 requests: visitor
 marks: { at: deployment/web, en: scaled to 0 replicas, es: escalado a 0 réplicas }
-premises:
-  # Three is the repair, which the tutor notices by itself.
-  none: { like: { target: deployment/web, has: { spec: { replicas: { $any: [0, 3] } } } } }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: suspect, premise: none, ask: { options: [nodes, wanted, crashed], answer: wanted, evidence: ["0/0", "replicas: 0", "0 desired"] } }
+  - { id: suspect, ask: { options: [nodes, wanted, crashed], answer: wanted, evidence: ["0/0", "replicas: 0", "0 desired"] } }
   - { id: fix, goals: [running] }
   - { id: who, ask: { options: [kubectl, cluster, visit], answer: cluster, observeAt: chain } }
   - { id: chain, picture: [nodes, service/web, deployment/web, control-plane] }

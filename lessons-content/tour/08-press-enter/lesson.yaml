@@ -21,17 +21,12 @@ world:
     - { at: 5s, run: "kubectl cordon node-1 node-2 node-3" }
 picture: [machines, deployment/web]
 marks: { at: node/node-2, en: all workers are cordoned, es: cordon en todos los workers }
-premises:
-  working: { process: { process: cp-1/kube-apiserver }, and: [{ process: { process: cp-1/kube-controller-manager } }, { process: { process: cp-1/kube-scheduler } }] }
-  applied: { object: { target: deployment/web, path: spec.replicas, equals: "3" } }
-  # The sentence of a premise must not name the cause before the learner has found it.
-  untouched: { objects: { kind: nodes, namespace: "", where: { spec: { unschedulable: true } }, names: [node-1, node-2, node-3] } }
 steps:
-  - { id: enter, show: [cluster, shell], premise: [working, untouched], creates: [deployment/web] }
-  - { id: predict, premise: applied, ask: { options: [none, three, starting], answer: none, observeAt: hops, shownBy: ["Scaled up replica set"] } }
-  - { id: hops, premise: applied }
-  - { id: suspect, premise: [working, applied, untouched], ask: { options: [manager, scheduler, kubelet], answer: scheduler, evidence: ["unschedulable", "SchedulingDisabled"], observeAt: fix } }
-  - { id: fix, premise: [working, applied, untouched], goals: [running] }
+  - { id: enter, show: [cluster, shell], creates: [deployment/web] }
+  - { id: predict, ask: { options: [none, three, starting], answer: none, observeAt: hops, shownBy: ["Scaled up replica set"] } }
+  - { id: hops }
+  - { id: suspect, ask: { options: [manager, scheduler, kubelet], answer: scheduler, evidence: ["unschedulable", "SchedulingDisabled"], observeAt: fix } }
+  - { id: fix, goals: [running] }
   - { id: debrief }
 goals:
   running: { podsReady: { namespace: default, selector: app=web, count: 3, of: deployment/web }, stableFor: 2s }
