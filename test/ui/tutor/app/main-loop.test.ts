@@ -30,7 +30,7 @@ function ticking(partsOf: (spy: Spy) => Parts) {
     cluster: { pass: spy('pass'), revision: 1 },
     exam: { pass: spy('exam'), saveIfDue: () => {} },
     workspaces: { replaceIfRefused: () => {} },
-    sandbox: { saveIfDue: () => {} },
+    sandbox: { saveIfDue: () => {}, place: {} },
     view: { onChange: spy('draw') },
     takeSavingNews: () => [],
     options: { lessons },
@@ -77,6 +77,8 @@ test('a change of the cluster or of a project is drawn, and progress is saved ag
   Object.assign(tutor.cluster, { revision: 2 });
   Object.assign(tutor.workspaces.open!.run!.extension!, { revision: 2 });
   expect(await tick()).toEqual(['save', 'draw']);
+  Object.assign(tutor.sandbox.place, { path: 'small.k8sd' });
+  expect(await tick()).toEqual(['draw']);
 });
 
 test.each([
