@@ -9,7 +9,8 @@ test('a test ends with how it works beside the close-up, and Enter leads to what
   await app.settled();
   app.close();
   await playByScreen(app, 'es', () => {});
-  expect(app.screen()).toMatch(/Causa\..*Cómo funciona\..*scheduler .*última decisión: web-/s);
+  // How long the player has waited depends on the machine, and an older decision shows its age instead of its pod.
+  expect(app.screen()).toMatch(/Causa\..*Cómo funciona\..*scheduler .*última decisión(: web-| · hace).*asignado/s);
   while (app.screen().includes('seguir leyendo')) await app.run('');
   await app.run('');
   expect(app.screen()).toMatch(/Tres frases(.*•){3}.*2 +Construir.*Enter ▸ siguiente capítulo: kubelet/s);
