@@ -570,9 +570,9 @@ inBrowser('the embed of first-probes makes a pod unready and ready, and hangs on
 
 inBrowser('a clicker goes from the example deck into its talk, and out of it at both ends', async () => {
   const tutor = await serveWeb();
-  // The deck needs only these parts of reveal.js.
+  // The deck needs only these parts of reveal.js. Like the real one, it stays on its first or last slide if a slow talk gets one click too many.
   const reveal = `const slides = document.querySelectorAll('section'); let at = 0, changed;
-const go = (by) => { slides[at += by].scrollIntoView(); changed(); };
+const go = (by) => { if (!slides[at + by]) return; slides[at += by].scrollIntoView(); changed(); };
 Reveal = { initialize: async () => {}, on: (_, listener) => (changed = listener), getCurrentSlide: () => slides[at], next: () => go(1), prev: () => go(-1) };
 onkeydown = (event) => { event.preventDefault(); go(event.key === 'PageUp' ? -1 : 1); };`;
   const deck = readFileSync('examples/reveal/index.html', 'utf8')
