@@ -9,6 +9,8 @@ export interface SceneRoom extends PaneSize {
   /** Large print, for a projector. */
   readonly isLarge?: boolean | undefined;
   readonly controls?: readonly PictureControl[] | undefined;
+  /** The index of the most generous form that the painter may still use. It only raises it, so the picture does not change back within a step. */
+  readonly held?: { form: number } | undefined;
   /** Without it nothing travels. */
   readonly traffic?: TrafficView | undefined;
 }
