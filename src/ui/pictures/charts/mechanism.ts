@@ -2,7 +2,7 @@
 import { controlsOfEtcd } from '../close-ups/etcd/mechanism.ts';
 import type { PictureControl } from '../controls/control.ts';
 import { deletionOf, replicasOf } from '../controls/objects.ts';
-import { switchOf } from '../controls/switches.ts';
+import { namedByHost, switchOf } from '../controls/switches.ts';
 import type { Mechanism } from '../mechanism/mechanism.ts';
 import type { Subject } from '../subject/subject.ts';
 import { workloadsNamed } from '../subject/workloads.ts';
@@ -46,6 +46,6 @@ function controlsOfChart(name: string, subject: Subject): PictureControl[] {
   // The tokens are sorted by their last move, but a switch must keep its place.
   const hosts = [...new Set(source.tokens().flatMap(({ host }) => host ?? []))].sort().slice(0, mostOfAKind);
   return hosts.flatMap((host) =>
-    switchOf(world.kernel.state, `${host}/${name}`, language).map((control) => ({ ...control, name: host })),
+    switchOf(world.kernel.state, `${host}/${name}`, language).map((control) => namedByHost(control, host, language)),
   );
 }

@@ -3,6 +3,8 @@
 export interface Touch {
   /** What the command does, for a tooltip and for screen readers: `Add a replica to web`. */
   readonly label: string;
+  /** What its button says away from its thing. It begins with a verb, so that nobody reads it as a state: `stop kubelet`. */
+  readonly verb: string;
   readonly line: string;
 }
 
@@ -46,8 +48,8 @@ export interface ControlButton extends Touch {
 }
 
 export function buttonOf(control: Press | Switch): ControlButton {
-  const { at, kind, label, line, name } = control;
-  return { key: `${kind} ${at} ${name}`, label, line };
+  const { at, kind, label, line, name, verb } = control;
+  return { key: `${kind} ${at} ${name}`, label, line, verb };
 }
 
 export function stepOf(control: Replicas, side: 'fewer' | 'more'): ControlButton | undefined {
@@ -76,6 +78,11 @@ export function controlsLeftOut(controls: readonly PictureControl[], drawnKeys: 
   const isDrawn = (control: PictureControl) => buttonsOf(control).some(({ key }) => drawnKeys.includes(key));
   const seen = new Set(controls.filter(isDrawn).map(sortOf));
   return controls.filter((control) => !seen.has(sortOf(control)) && seen.add(sortOf(control)));
+}
+
+/** `Write` becomes `write`. A first word with further capitals is a name, and stays. */
+export function asVerb(name: string): string {
+  return name.replace(/^\p{Lu}(?=\p{Ll}*(\s|$))/u, (first) => first.toLowerCase());
 }
 
 /** Away from its pod, a button names it: `Hang x4k2p`. */

@@ -2,7 +2,7 @@
 
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import type { Language } from '../../../sim/lib/language.ts';
-import { endOfName } from '../subject/pods.ts';
+import { endOfName, podSuffixOf } from '../subject/pods.ts';
 import type { WorkloadObject } from '../subject/workloads.ts';
 import type { Press, Replicas } from './control.ts';
 import { controlWords } from './words.ts';
@@ -13,8 +13,8 @@ export function replicasOf(workload: WorkloadObject, language: Language): Replic
   const { name, namespace } = workload.metadata;
   const [kind, count, words] = [workload.kind.toLowerCase(), workload.spec.replicas ?? 1, controlWords[language]];
   const scale = (replicas: number) => `kubectl scale ${kind} ${name}${namespaceFlag(namespace)} --replicas=${replicas}`;
-  const fewer = count > 0 ? { label: words.fewer(name), line: scale(count - 1) } : undefined;
-  const more = { label: words.more(name), line: scale(count + 1) };
+  const fewer = count > 0 ? { label: words.fewer(name), verb: words.removePod, line: scale(count - 1) } : undefined;
+  const more = { label: words.more(name), verb: words.addPod, line: scale(count + 1) };
   return [{ kind: 'replicas', at: `${kind}/${namespace}/${name}`, name, count, fewer, more }];
 }
 
@@ -24,8 +24,9 @@ export function deletionOf({ metadata, spec }: Pod, language: Language): Press[]
   if (deletionTimestamp !== undefined) return [];
   // Without a kubelet or an API server, kubectl would wait for the pod for ever.
   const line = `kubectl delete pod ${name}${namespaceFlag(namespace)} --wait=false`;
-  const label = controlWords[language].deletePod(name);
-  return [{ kind: 'delete', at: `pod/${namespace}/${name}`, name: endOfName(name, spec.nodeName), label, line }];
+  const words = controlWords[language];
+  const [label, verb] = [words.deletePod(name), `${words.delete} ${podSuffixOf(name)}`];
+  return [{ kind: 'delete', at: `pod/${namespace}/${name}`, name: endOfName(name, spec.nodeName), label, verb, line }];
 }
 
 function namespaceFlag(namespace = 'default'): string {

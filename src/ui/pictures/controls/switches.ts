@@ -25,11 +25,29 @@ export function switchOf(state: KernelState, id: string, language: Language): Sw
   const words = controlWords[language];
   if (program === undefined) {
     const line = `fault ${host.powered ? 'inject' : 'heal'} power ${hostName}`;
-    return [{ kind: 'switch', at: id, name: hostName, label: words.power(hostName), isOn: host.powered, line }];
+    const verb = switchVerb('machine', hostName, host.powered, language);
+    return [{ kind: 'switch', at: id, name: hostName, label: words.power(hostName), verb, isOn: host.powered, line }];
   }
   const position = host.powered ? positionOf(state, host, program) : undefined;
   if (!position) return [];
-  return [{ kind: 'switch', at: id, name: program, label: words.component(program, hostName), ...position }];
+  const verb = switchVerb('program', program, position.isOn, language);
+  return [{ kind: 'switch', at: id, name: program, label: words.component(program, hostName), verb, ...position }];
+}
+
+/** `power off node-1`, `start kubelet`, `cut route back`. A link is a cable or a route. */
+export function switchVerb(
+  what: 'link' | 'machine' | 'program',
+  name: string,
+  isOn: boolean,
+  language: Language,
+): string {
+  return `${controlWords[language][isOn ? 'switchOff' : 'switchOn'][what]} ${name}`;
+}
+
+/** In the picture of one program, the switches of its copies differ by their machines: `stop on cp-2`. */
+export function namedByHost(control: Switch, host: string, language: Language): Switch {
+  const verb = switchVerb('program', controlWords[language].onHost(host), control.isOn, language);
+  return { ...control, name: host, verb };
 }
 
 function positionOf(state: KernelState, { files, name }: Host, program: string): Position | undefined {
@@ -51,5 +69,10 @@ function positionOf(state: KernelState, { files, name }: Host, program: string):
 
 /** @returns one switch for each copy, because another copy takes over from one that is stopped */
 export function copySwitchesOf(state: KernelState, program: string, language: Language): Switch[] {
-  return machines.flatMap((machine) => switchOf(state, `${machine}/${program}`, language));
+  const switches = machines.flatMap((host) =>
+    switchOf(state, `${host}/${program}`, language).map((control) => ({ control, host })),
+  );
+  return switches.map(({ control, host }) =>
+    switches.length > 1 ? { ...control, verb: `${control.verb} ${controlWords[language].onHost(host)}` } : control,
+  );
 }

@@ -10,6 +10,11 @@ const english = {
   fewer: (name: string) => `Remove a replica of ${name}`,
   more: (name: string) => `Add a replica to ${name}`,
   deletePod: (name: string) => `Delete the pod ${name}`,
+  addPod: 'add a pod',
+  removePod: 'remove one',
+  switchOff: { machine: 'power off', program: 'stop', link: 'cut' },
+  switchOn: { machine: 'power on', program: 'start', link: 'restore' },
+  onHost: (host: string) => `on ${host}`,
 };
 
 const spanish: typeof english = {
@@ -21,6 +26,11 @@ const spanish: typeof english = {
   fewer: (name) => `Quitar una réplica de ${name}`,
   more: (name) => `Añadir una réplica a ${name}`,
   deletePod: (name) => `Borrar el pod ${name}`,
+  addPod: 'añadir un pod',
+  removePod: 'quitar uno',
+  switchOff: { machine: 'apagar', program: 'parar', link: 'cortar' },
+  switchOn: { machine: 'encender', program: 'iniciar', link: 'reponer' },
+  onHost: (host) => `en ${host}`,
 };
 
 export const controlWords: Bilingual<typeof english> = { en: english, es: spanish };

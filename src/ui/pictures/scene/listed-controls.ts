@@ -4,8 +4,9 @@ import { commandForPod, type ListedControl } from '../../../lessons/format/lesso
 import { spelledOut } from '../../../lessons/run/moments/target.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';
-import type { PictureControl, Press } from '../controls/control.ts';
+import { asVerb, type PictureControl, type Press } from '../controls/control.ts';
 import type { Thing } from '../facts/thing.ts';
+import { podSuffixOf } from '../subject/pods.ts';
 import type { Subject } from '../subject/subject.ts';
 import { matchesPattern, partsOfEntry, topOwnerOf } from '../subject/workloads.ts';
 
@@ -25,7 +26,11 @@ export function buttonsOn(thing: Thing, listed: readonly ListedControl[], { lang
   return listed.flatMap(({ at: entry, button }): Press[] => {
     if (!button || !names(entry, key, world)) return [];
     const line = key.startsWith('pod/') ? commandForPod(button.run, partsOfEntry(key).name) : button.run;
-    return [{ kind: 'send', at, name: button.label[language], label, line, ...(pod && { pod: name }) }];
+    const text = button.label[language];
+    // A single word on a pod would read as its state, and the button of a pattern must say which pod it means.
+    const isNamed = pod !== undefined && (entry.startsWith('pods/') || !text.includes(' '));
+    const verb = asVerb(isNamed ? `${text} ${podSuffixOf(pod.name)}` : text);
+    return [{ kind: 'send', at, name: text, label, verb, line, ...(pod && { pod: name }) }];
   });
 }
 

@@ -4,6 +4,7 @@ import { createStoreReader } from '../../../sim/cluster/observe/changes.ts';
 import { clusterStore } from '../../../sim/cluster/observe/etcd.ts';
 import type { KernelState } from '../../../sim/cluster/world.ts';
 import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
+import { splitPodName } from '../../words/pod-name.ts';
 
 const podReader = createStoreReader('pods', (object) => object as Pod);
 
@@ -19,6 +20,12 @@ export function byAge(a: KubeObject, b: KubeObject): number {
 
 export function keyOf({ metadata }: Pod): string {
   return `${metadata.namespace}/${metadata.name}`;
+}
+
+/** `web-7d4b9c6f5-jw7zc` → `…jw7zc`. A name that was not generated stays whole. */
+export function podSuffixOf(name: string): string {
+  const { end } = splitPodName(name);
+  return /^-\w{5}$/.test(end) ? `…${end.slice(1)}` : name;
 }
 
 /** `web-7d4b9c6f5-jw7zc` → `jw7zc`. A short name stays whole, and a name that ends in a number keeps the word before it. */

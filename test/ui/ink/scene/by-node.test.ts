@@ -98,7 +98,7 @@ test('a wire leads only to a node with a pod that gets traffic, and a stale one 
 test('objects stand below the control plane, and each control on its thing', () => {
   const deployment = owner('Deployment', 'web', []);
   const today = thing('setting', 'ConfigMap', 'today', [detail('value', 'SPECIAL', 'brownie')]);
-  const touch = { label: '', line: '' };
+  const touch = { label: '', verb: '', line: '' };
   const controls: PictureControl[] = [
     { kind: 'replicas', at: deployment.key, name: 'web', count: 3, fewer: touch, more: touch },
     { kind: 'switch', at: 'node-2', name: 'node-2', isOn: true, ...touch },

@@ -177,7 +177,7 @@ test('a rollout keeps the height and the width of its picture', () => {
 
 test('a click on a name opens its X-ray, and a control sits on its thing', () => {
   const at = 'deployment/default/menu';
-  const more = { label: 'Add a replica', line: 'kubectl scale deployment menu --replicas=4' };
+  const more = { label: 'Add a replica', verb: 'add a pod', line: 'kubectl scale deployment menu --replicas=4' };
   const controls: PictureControl[] = [{ kind: 'replicas', at, name: 'menu', count: 3, fewer: undefined, more }];
   const rows = drawScene(samples.rollingUpdate, { width: 78, height: 7, theme, controls });
   const click = (text: string) => {

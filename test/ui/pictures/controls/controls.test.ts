@@ -31,6 +31,7 @@ test('a pod can be deleted once', () => {
     {
       key: 'delete pod/shop/web-0 web-0',
       label: 'Delete the pod web-0',
+      verb: 'delete web-0',
       line: 'kubectl delete pod web-0 -n shop --wait=false',
     },
   ]);

@@ -100,7 +100,7 @@ it('a trip travels along the wires of its way, and a lost one ends with a sign',
 it('a control sits on its thing, and a button at the end of its range does nothing', () => {
   const scene = samples.rollingUpdate;
   const [deployment] = scene.groups[0]!.tiers[0]!.owners;
-  const more = { label: 'Add a replica', line: 'kubectl scale' };
+  const more = { label: 'Add a replica', verb: 'add a pod', line: 'kubectl scale' };
   const controls: PictureControl[] = [
     { kind: 'replicas', at: deployment!.key, name: 'menu', count: 3, fewer: undefined, more },
   ];
@@ -131,7 +131,7 @@ it('a phone leaves out the buttons of workloads before it leaves out workloads',
   const names = ['result', 'worker', 'db', 'redis'];
   const owners = names.map((name) => owner('Deployment', name, [pod(name)]));
   const tiers = owners.map((each) => tier({ services: [thing('service', 'Service', each.name)], owners: [each] }));
-  const step = { label: '', line: '' };
+  const step = { label: '', verb: '', line: '' };
   const controls = owners.map(
     ({ key, name }): PictureControl => ({ kind: 'replicas', at: key, name, count: 1, fewer: step, more: step }),
   );
@@ -177,6 +177,7 @@ it("a lesson's button sits on its thing, and below the picture where its pod is 
     const controls = pods.map(
       ({ key, name }): PictureControl => ({
         kind: 'send',
+        verb: '',
         at: key,
         name: 'Hang',
         pod: name,

@@ -3,7 +3,7 @@ import { clusterStore, entriesBelow } from '../../../../sim/cluster/observe/etcd
 import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { PictureControl, Press } from '../../controls/control.ts';
 import { replicasOf } from '../../controls/objects.ts';
-import { switchOf } from '../../controls/switches.ts';
+import { namedByHost, switchOf } from '../../controls/switches.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { workloadsNamed } from '../../subject/workloads.ts';
 import { serversOf, storageFaultOf } from './servers.ts';
@@ -39,7 +39,7 @@ export function apiServerControls({ entries, language, world }: Subject, words: 
     ...hosts.flatMap((host) =>
       programs
         .flatMap((program) => switchOf(state, `${host}/${program}`, language))
-        .map((control) => (hosts.length > 1 ? { ...control, name: host } : control)),
+        .map((control) => (hosts.length > 1 ? namedByHost(control, host, language) : control)),
     ),
   ];
 }

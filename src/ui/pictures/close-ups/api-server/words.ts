@@ -15,10 +15,10 @@ const english = {
   client: 'client',
   /** The name of each button, and what it does. */
   requests: {
-    read: { name: 'Read', label: 'List the pods' },
-    write: { name: 'Write', label: 'Create a ConfigMap' },
-    forbidden: { name: 'No rights', label: 'Create a ConfigMap as a user without rights' },
-    invalid: { name: 'Invalid', label: 'Create a ConfigMap with an invalid name' },
+    read: { name: 'Read', verb: 'read', label: 'List the pods' },
+    write: { name: 'Write', verb: 'write', label: 'Create a ConfigMap' },
+    forbidden: { name: 'No rights', verb: 'write as guest', label: 'Create a ConfigMap as a user without rights' },
+    invalid: { name: 'Invalid', verb: 'write a bad name', label: 'Create a ConfigMap with an invalid name' },
   },
   states: { stopped: 'stopped', frozen: 'frozen', starting: 'starting', noEtcd: 'no etcd', noMajority: 'no majority' },
   serverState: (host: string, state: string) => `API server on ${host}: ${state}`,
@@ -106,10 +106,18 @@ const spanish: ApiServerWords = {
   },
   client: 'cliente',
   requests: {
-    read: { name: 'Leer', label: 'Listar los pods' },
-    write: { name: 'Escribir', label: 'Crear un ConfigMap' },
-    forbidden: { name: 'Sin permiso', label: 'Crear un ConfigMap como un usuario sin permisos' },
-    invalid: { name: 'No válida', label: 'Crear un ConfigMap con un nombre no válido' },
+    read: { name: 'Leer', verb: 'leer', label: 'Listar los pods' },
+    write: { name: 'Escribir', verb: 'escribir', label: 'Crear un ConfigMap' },
+    forbidden: {
+      name: 'Sin permiso',
+      verb: 'escribir como guest',
+      label: 'Crear un ConfigMap como un usuario sin permisos',
+    },
+    invalid: {
+      name: 'No válida',
+      verb: 'usar un nombre no válido',
+      label: 'Crear un ConfigMap con un nombre no válido',
+    },
   },
   states: {
     stopped: 'detenido',

@@ -1,7 +1,7 @@
 /** The controls of etcd's pictures: a write, and the power of each member's machine. */
 import type { EtcdCluster } from '../../../../sim/cluster/observe/close-ups/etcd-members.ts';
 import { userWritesIn } from '../../../../sim/cluster/observe/close-ups/etcd-writes.ts';
-import type { PictureControl, Press } from '../../controls/control.ts';
+import { asVerb, type PictureControl, type Press } from '../../controls/control.ts';
 import { switchOf } from '../../controls/switches.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { obstacleOf } from './etcd.ts';
@@ -25,5 +25,6 @@ function writeOf(cluster: EtcdCluster, { world }: Subject, words: EtcdWords): Pr
   // Before its error, etcdctl prints a long warning in JSON.
   const onlyError = obstacleOf(cluster, words) ? ' 2>&1 | tail -1' : '';
   const line = `ssh ${host} etcdctl put key-${Math.max(0, ...numbers) + 1} hello${onlyError}`;
-  return { kind: 'send', at: 'client', name: words.write.name, label: words.write.label(host), line };
+  const { label, name } = words.write;
+  return { kind: 'send', at: 'client', name, label: label(host), verb: asVerb(name), line };
 }

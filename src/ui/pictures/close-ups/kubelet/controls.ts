@@ -2,10 +2,10 @@
 
 import type { NodePod } from '../../../../sim/cluster/observe/close-ups/node-pods.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
-import type { PictureControl, Press } from '../../controls/control.ts';
+import { asVerb, type PictureControl, type Press } from '../../controls/control.ts';
 import { deletionOf } from '../../controls/objects.ts';
 import { switchOf } from '../../controls/switches.ts';
-import { endOfName } from '../../subject/pods.ts';
+import { endOfName, podSuffixOf } from '../../subject/pods.ts';
 import { leadingPods } from './data.ts';
 import { rankedPods } from './kubelet.ts';
 import type { NodeReading } from './node.ts';
@@ -41,5 +41,14 @@ function stopOf({ host, isRuntimeActive }: NodeReading, pod: NodePod, words: Kub
   if (!container?.newest || !isRuntimeActive) return [];
   const line = `ssh ${host} crictl stop -t ${graceSeconds} ${container.newest.id.slice(0, idLength)}`;
   const [name, label] = [`${words.stop} ${endOfName(pod.name, host)}`, words.stopContainer(container.name, pod.name)];
-  return [{ kind: 'send', at: `container/${pod.uid}`, name, label, line }];
+  return [
+    {
+      kind: 'send',
+      at: `container/${pod.uid}`,
+      name,
+      label,
+      verb: asVerb(`${words.stop} ${podSuffixOf(pod.name)}`),
+      line,
+    },
+  ];
 }

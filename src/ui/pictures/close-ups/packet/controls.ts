@@ -10,9 +10,9 @@ import { joinHostPort } from '../../../../sim/lib/address.ts';
 import { at } from '../../../../sim/lib/fields.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
-import type { PictureControl, Press, Switch } from '../../controls/control.ts';
+import { asVerb, type PictureControl, type Press, type Switch } from '../../controls/control.ts';
 import { deletionOf, replicasOf } from '../../controls/objects.ts';
-import { switchOf } from '../../controls/switches.ts';
+import { switchOf, switchVerb } from '../../controls/switches.ts';
 import { all } from '../../subject/objects.ts';
 import { laterPartsOf, type Subject } from '../../subject/subject.ts';
 import { templateOf, type WorkloadObject } from '../../subject/workloads.ts';
@@ -59,7 +59,16 @@ function requestOf(state: KernelState, attempt: Attempt, service: string | undef
   const address = joinHostPort(state.hostByIp.get(ip) ?? ip, number).replace(/:80$/, '');
   const from = hasPower(state, attempt.fromHost) ? attempt.fromHost : attempt.host;
   const line = `${from === 'laptop' ? '' : `ssh ${from} `}curl -sSI -m 2 ${address} | head -1`;
-  return [{ kind: 'send', at: 'request', name: words.send, label: words.sendFrom(from, address), line }];
+  return [
+    {
+      kind: 'send',
+      at: 'request',
+      name: words.send,
+      label: words.sendFrom(from, address),
+      verb: asVerb(words.send),
+      line,
+    },
+  ];
 }
 
 /** The switch changes the DaemonSet's `nodeSelector`, so it acts on all nodes. A frozen kube-proxy, or one without a DaemonSet, has its own switch. */
@@ -72,7 +81,8 @@ function proxySwitchOf(state: KernelState, host: string, language: Language, wor
   const isOn = unmatched.length === 0;
   const nodeSelector = isOn ? { run: 'nowhere' } : Object.fromEntries(unmatched.map((key) => [key, null]));
   const line = `kubectl -n kube-system patch ds kube-proxy -p '${JSON.stringify({ spec: { template: { spec: { nodeSelector } } } })}'`;
-  return [{ kind: 'switch', at: id, name: 'kube-proxy', label: words.everywhere, isOn, line }];
+  const verb = switchVerb('program', 'kube-proxy', isOn, language);
+  return [{ kind: 'switch', at: id, name: 'kube-proxy', label: words.everywhere, verb, isOn, line }];
 }
 
 /** @param service  `default/web` */

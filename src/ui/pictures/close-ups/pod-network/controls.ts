@@ -6,14 +6,16 @@ import { cableOf, linksOf, type Route } from '../../../../sim/cluster/observe/cl
 import { commandsOfImage } from '../../../../sim/cluster/observe/images.ts';
 import type { KernelState, World } from '../../../../sim/cluster/world.ts';
 import { joinHostPort } from '../../../../sim/lib/address.ts';
-import type { PictureControl, Press, Switch } from '../../controls/control.ts';
-import { switchOf } from '../../controls/switches.ts';
+import { asVerb, type PictureControl, type Press, type Switch } from '../../controls/control.ts';
+import { switchOf, switchVerb } from '../../controls/switches.ts';
 import { endOfName } from '../../subject/pods.ts';
 import { laterPartsOf, type Subject } from '../../subject/subject.ts';
 import type { Call, Crossing, Side } from './crossing.ts';
 import { nameOf } from './names.ts';
 import { type NeededRoute, neededRouteOf } from './routes.ts';
 import type { PodNetworkWords } from './words.ts';
+
+type LinkSwitch = Omit<Switch, 'verb'>;
 
 /** As in the table of `crictl pods`. */
 const idLength = 13;
@@ -23,8 +25,10 @@ export function controlsOfCrossing(subject: Subject, crossing: Crossing, words: 
   const { state } = world.kernel;
   const { caller, isLocal, target } = crossing;
   // A part that is broken is drawn before the text has introduced it, so it has its switch.
-  const of = (part: CloseUpPart, switches: Switch[]) =>
-    switches.filter(({ isOn }) => !isOn || !laterPartsOf(subject).includes(part));
+  const of = (part: CloseUpPart, switches: LinkSwitch[]): Switch[] =>
+    switches
+      .filter(({ isOn }) => !isOn || !laterPartsOf(subject).includes(part))
+      .map((each) => ({ ...each, verb: switchVerb('link', each.name, each.isOn, language) }));
   const cableAt = (side: Side) => (isLocal ? [] : of('veth', cableSwitchOf(state, crossing, side, words)));
   const routeAt = (side: Side) => of('routes', routeSwitchOf(state, crossing, side, words));
   const machines = new Set([target.host, caller.host].flatMap((host) => (host && host !== 'laptop' ? host : [])));
@@ -49,6 +53,7 @@ function requestOf({ kernel, spec }: World, crossing: Crossing, { controls }: Po
       kind: 'send',
       at: 'caller',
       name: controls.send,
+      verb: asVerb(controls.send),
       label: controls.sendFrom(nameOf(caller, crossing), call.ip ?? ''),
       line,
     },
@@ -79,7 +84,12 @@ function clientsOf({ isLookup, port, protocol }: Call, ip: string): (readonly [c
 }
 
 /** Only a CNI plugin lays a veth, and only for a new sandbox. */
-function cableSwitchOf(state: KernelState, crossing: Crossing, side: Side, { controls }: PodNetworkWords): Switch[] {
+function cableSwitchOf(
+  state: KernelState,
+  crossing: Crossing,
+  side: Side,
+  { controls }: PodNetworkWords,
+): LinkSwitch[] {
   const { host = '', ip = '', isOnHost, pod } = crossing[side];
   const sandbox = pod && !isOnHost ? liveSandboxOf(state, host, uidOnNode(pod)) : undefined;
   if (!pod || !sandbox) return [];
@@ -99,7 +109,12 @@ function cableSwitchOf(state: KernelState, crossing: Crossing, side: Side, { con
   ];
 }
 
-function routeSwitchOf(state: KernelState, crossing: Crossing, side: Side, { controls }: PodNetworkWords): Switch[] {
+function routeSwitchOf(
+  state: KernelState,
+  crossing: Crossing,
+  side: Side,
+  { controls }: PodNetworkWords,
+): LinkSwitch[] {
   const needed = neededRouteOf(state, crossing, side);
   // The laptop is no part of the pod network.
   if (!needed || needed.host === 'laptop') return [];
