@@ -2,6 +2,7 @@
 
 import type { Detail, DetailKind, Thing } from '../facts/thing.ts';
 import { type Arranged, type ClusterScene, thingsOf } from './cluster-scene.ts';
+import { hasTrouble, isPicked } from './detail-text.ts';
 
 export interface Level {
   /** A pod is drawn with its sign and name, as its sign alone, or as part of a count. */
@@ -48,14 +49,15 @@ export function levelOfVisitors(level: Level, { askedDetails }: Arranged): Level
 }
 
 /**
- * @param first  picks the details that stay when others of their kind are left out, such as the labels that a selector has matched
- * @returns      the details that a thing shows at this level, and the number of those of the same kinds that it leaves out
+ * Of too many details of a kind, those in trouble stay, and the labels that a selector has matched.
+ * @returns the details that a thing shows at this level, and the number of those of the same kinds that it leaves out
  */
 export function detailsAt(
   thing: Thing,
   level: Level,
-  first: (detail: Detail) => boolean = () => false,
+  scene: Arranged,
 ): { readonly shown: readonly Detail[]; readonly leftOut: number } {
+  const first = (detail: Detail) => hasTrouble(detail) || isPicked(detail, scene);
   const byKind = level.details.map((kind) => thing.details.filter((detail) => detail.kind === kind));
   const shown = byKind.flatMap((details) => {
     if (details.length <= level.mostOfKind) return details;
@@ -66,8 +68,8 @@ export function detailsAt(
 }
 
 /** Whether all the details of an autoscaler are drawn. They then say more than the word of its state, and the last one takes its place. */
-export function showsWholeLoad(thing: Thing, level: Level): boolean {
-  const { leftOut, shown } = detailsAt(thing, level);
+export function showsWholeLoad(thing: Thing, level: Level, scene: Arranged): boolean {
+  const { leftOut, shown } = detailsAt(thing, level, scene);
   return leftOut === 0 && shown.at(-1)?.kind === 'load';
 }
 

@@ -3,6 +3,9 @@ import type { Bilingual } from '../../../sim/lib/language.ts';
 
 const en = {
   was: (cause: string) => (cause.includes(': ') ? `was “${cause}”` : `was: ${cause}`),
+  picks: 'picks',
+  noPods: 'no pods',
+  more: (count: number) => `+${count} more`,
   visitors: 'visitors',
   problem: 'Problem',
   cause: 'Cause',
@@ -13,6 +16,9 @@ const en = {
 
 const es: typeof en = {
   was: (cause) => (cause.includes(': ') ? `antes «${cause}»` : `antes: ${cause}`),
+  picks: 'elige',
+  noPods: 'sin pods',
+  more: (count) => `+${count} más`,
   visitors: 'visitas',
   problem: 'Problema',
   cause: 'Causa',

@@ -131,12 +131,12 @@ test('each line in a node or a pod lights it', async () => {
   expect(lit()).toBe('');
 });
 
-test('a selector ticks the labels that it has matched, and asks for them', async () => {
+test('a selector ticks the labels that it has matched, and asks for no further detail', async () => {
   const { sceneIn, type } = open();
   await type("kubectl get pods -l 'app=web,env!=test'");
   expect(sceneIn()).toMatchObject({
     attention: { picked: ['app=web', 'env=prod'] },
-    furtherDetails: ['label', 'node'],
+    furtherDetails: ['node'],
   });
 });
 

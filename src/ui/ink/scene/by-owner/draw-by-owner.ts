@@ -1,7 +1,8 @@
 /** Draws the arrangement by owner in characters. */
 
 import type { Thing } from '../../../pictures/facts/thing.ts';
-import { type ByOwnerScene, type Note, thingsOf } from '../../../pictures/scene/cluster-scene.ts';
+import { type ByOwnerScene, thingsOf } from '../../../pictures/scene/cluster-scene.ts';
+import { thingsThatSay } from '../../../pictures/scene/repeated-notes.ts';
 import type { Row } from '../../rows.ts';
 import { widestOf } from '../parts/block.ts';
 import { isMoment, noteRows, notesInRow, rowsForMoments } from '../parts/notes.ts';
@@ -19,7 +20,6 @@ import type { SceneRoom } from '../parts/room.ts';
 import { Sheet } from '../parts/sheet.ts';
 import { type Layout, layoutOf } from './fit.ts';
 import { callsInRows, groupsInRows } from './in-rows.ts';
-import { allPodsOf } from './members.ts';
 import { drawWires } from './wires.ts';
 
 const lowestBox = 3;
@@ -31,7 +31,7 @@ const widestStretch = 120;
 /** @returns at most `room.height` rows of at most `room.width` cells */
 export function drawByOwner(whole: ByOwnerScene, room: SceneRoom): Row[] {
   const things = thingsOf(whole);
-  const scene = { ...whole, notes: whole.notes.filter((note) => !isSaidByThing(note, whole, things)) };
+  const scene = { ...whole, notes: whole.notes.filter((note) => thingsThatSay(note, whole).length === 0) };
   const { caption, picked } = scene.attention;
   const captionRow = firstThatFits([[span(caption, 'accent')]], room.width);
   // The picture gives up rows for its causes and repairs, for a symptom or what it does not draw, and for what a selector has found.
@@ -48,14 +48,6 @@ export function drawByOwner(whole: ByOwnerScene, room: SceneRoom): Row[] {
   return layout
     ? drawLayout(layout, isUnnamed ? whole : scene, things, captionRow, room)
     : inRows(scene, things, captionRow, room).map((row) => paintPhrase(row, room.theme));
-}
-
-/** Whether a symptom only repeats the word that its thing, or a pod in it, has in the picture. */
-function isSaidByThing({ at, moment, text }: Note, { groups }: ByOwnerScene, things: readonly Thing[]): boolean {
-  if (moment !== 'symptom') return false;
-  const owner = groups.flatMap(({ tiers }) => tiers.flatMap(({ owners }) => owners)).find(({ key }) => key === at);
-  const saying = [...things.filter(({ key }) => key === at), ...(owner ? allPodsOf(owner).listed : [])];
-  return saying.some(({ word }) => word !== '' && text.endsWith(word));
 }
 
 function drawLayout(

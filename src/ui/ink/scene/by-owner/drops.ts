@@ -1,11 +1,13 @@
 /** The wires that come down to the pods of a tier. */
+
 import type { Link } from '../../../pictures/facts/thing.ts';
+import { allPodsOf } from '../../../pictures/scene/by-owner/members.ts';
 import type { Tier } from '../../../pictures/scene/cluster-scene.ts';
 import type { Point } from '../../canvas.ts';
 import { largest } from '../parts/block.ts';
 import type { Area, Sheet } from '../parts/sheet.ts';
 import { holdsBus } from './core.ts';
-import { allPodsOf, keysOfCore, podsOfTier } from './members.ts';
+import { keysOfCore } from './members.ts';
 import type { Pen } from './pen.ts';
 import { trunkWidth } from './pods-in-box.ts';
 import { linksBetween, type Wire } from './wires.ts';
@@ -61,7 +63,7 @@ export function dropsOf(sheet: Sheet, tier: Tier, core: Area, links: readonly Li
 
 /** @returns the last corners of a wire that comes from above */
 function landingOf(sheet: Sheet, tier: Tier, core: Area, key: string, { form, level }: Pen): Point[] {
-  const pod = podsOfTier(tier).some((each) => each.key === key) ? sheet.areas.get(key) : undefined;
+  const pod = allPodsOf(tier).listed.some((each) => each.key === key) ? sheet.areas.get(key) : undefined;
   if (!pod) {
     const owners = tier.owners
       .flatMap((owner) => [...owner.owners, owner])

@@ -1,5 +1,6 @@
 /** Finds the richest layout of a scene that fits a room. */
 
+import { allPodsOf } from '../../../pictures/scene/by-owner/members.ts';
 import type { ByOwnerScene, Group } from '../../../pictures/scene/cluster-scene.ts';
 import { type Level, levelsOf } from '../../../pictures/scene/levels.ts';
 import { type Block, beside, lines, stacked } from '../parts/block.ts';
@@ -8,7 +9,6 @@ import type { SceneRoom } from '../parts/room.ts';
 import { type Form, formsOf } from './form.ts';
 import { groupBlock } from './group.ts';
 import { groupsInRows } from './in-rows.ts';
-import { podsOfTier } from './members.ts';
 import { type Outline, outlineOf } from './outline.ts';
 import type { Pen } from './pen.ts';
 
@@ -119,7 +119,7 @@ function withExtras(plain: Layout, richest: Level | undefined, attempt: Attempt,
   if (richest && !room.isLarge)
     for (const kind of richest.details.filter((each) => !level.details.includes(each)))
       improve({}, { ...richest, details: [...best.pen.level.details, kind] });
-  const pods = scene.groups.flatMap(({ tiers }) => tiers.flatMap(podsOfTier));
+  const pods = scene.groups.flatMap(({ tiers }) => tiers.flatMap((tier) => allPodsOf(tier).listed));
   const hasInside = pods.some(
     ({ details }) => details.filter(({ kind }) => best.pen.level.details.includes(kind)).length > 1,
   );

@@ -1,8 +1,9 @@
 /** The ways to lay out a scene by owner, from the most handsome to the most compact. */
+
 import { forkOf } from '../../../pictures/scene/by-owner/fork.ts';
+import { allPodsOf } from '../../../pictures/scene/by-owner/members.ts';
 import type { ByOwnerScene, Tier } from '../../../pictures/scene/cluster-scene.ts';
 
-import { podsOfTier } from './members.ts';
 import type { Outline } from './outline.ts';
 
 export interface Form {
@@ -106,7 +107,7 @@ function savingsOf(
     ),
     when(hasPath, [{ hasLanes: false }, 7]),
     when(hasPath, [{ wraps: true }, 20]),
-    when(hasNames && tiers.flatMap(podsOfTier).some(({ lifecycle }) => lifecycle === 'gone'), [
+    when(hasNames && tiers.flatMap((tier) => allPodsOf(tier).listed).some(({ lifecycle }) => lifecycle === 'gone'), [
       { countsGone: true },
       4,
     ]),

@@ -1,16 +1,18 @@
 /** Groups as running text, for a room that is too low for boxes. What matters least is left out first, and is counted. */
 
 import { isFault, isTrouble, type Pods, type Thing } from '../../../pictures/facts/thing.ts';
+import { allPodsOf } from '../../../pictures/scene/by-owner/members.ts';
 import { type ByOwnerScene, type Group, type Tier, thingsOfTier } from '../../../pictures/scene/cluster-scene.ts';
+import { emphasisOf } from '../../../pictures/scene/emphasis.ts';
 import type { PaneSize } from '../../pane.ts';
-import { type Brush, emphasisOf, markOf, nameOf, styleOfRevision } from '../parts/look.ts';
+import { type Brush, markOf, nameOf, styleOfRevision } from '../parts/look.ts';
 import { isMoment } from '../parts/notes.ts';
 import { flowed, isEmpty, type Phrase, separated, span, twoSpaces, wideGap, widthOf } from '../parts/phrase.ts';
 import { podName, podWord, signsOf } from '../parts/pods.ts';
 import { pillOf, statusOf, titleOf } from '../parts/things.ts';
 import { visitorInRow } from '../parts/visitor.ts';
 import { partWordsIn } from '../parts/words.ts';
-import { allPodsOf, keysOfCore } from './members.ts';
+import { keysOfCore } from './members.ts';
 import { outlineOf } from './outline.ts';
 import { calleesOf } from './shelf.ts';
 import { chainPhrase } from './sides.ts';

@@ -1,14 +1,8 @@
 /** What every layout of one scene needs to know. It is computed once, because many layouts are measured. */
-import type { DetailKind, Link, Owner } from '../../../pictures/facts/thing.ts';
-import {
-  type ByOwnerScene,
-  type Group,
-  isAboutPicking,
-  type Tier,
-  thingsOf,
-} from '../../../pictures/scene/cluster-scene.ts';
-import { emphasisOf } from '../parts/look.ts';
-import { podsOfTier } from './members.ts';
+
+import type { Link } from '../../../pictures/facts/thing.ts';
+import { allPodsOf, isNested } from '../../../pictures/scene/by-owner/members.ts';
+import { type ByOwnerScene, thingsOf } from '../../../pictures/scene/cluster-scene.ts';
 
 export interface Outline {
   /** The keys of the owners whose ReplicaSets or Jobs deserve boxes of their own. */
@@ -24,19 +18,14 @@ export interface Outline {
   readonly names: ReadonlyMap<string, string>;
 }
 
-/** These say nothing about the inside of a pod. */
-const outerDetails: readonly DetailKind[] = ['address', 'label', 'node', 'remark', 'selector'];
-
 export function outlineOf(scene: ByOwnerScene): Outline {
   const traffic = scene.links.filter(({ kind }) => kind === 'traffic');
   const leaving = new Map<string, Link[]>();
   for (const link of traffic) leaving.set(link.from, [...(leaving.get(link.from) ?? []), link]);
   const tiers = scene.groups.flatMap((group) => group.tiers);
   const shared = tiers.filter(({ owners, pods }) => owners.length > 0 || pods.total > 1);
-  const pods = new Set(shared.flatMap(podsOfTier).map(({ key }) => key));
-  const nested = scene.groups.flatMap((group) =>
-    group.tiers.flatMap((tier) => tier.owners.filter((owner) => isNested(owner, tier, group, scene))),
-  );
+  const pods = new Set(shared.flatMap((tier) => allPodsOf(tier).listed).map(({ key }) => key));
+  const nested = tiers.flatMap(({ owners }) => owners.filter((owner) => isNested(owner, scene)));
   return {
     nested: new Set(nested.map(({ key }) => key)),
     called: new Set(traffic.map(({ to }) => to)),
@@ -46,12 +35,4 @@ export function outlineOf(scene: ByOwnerScene): Outline {
       tiers.length <= 2 && scene.groups.some(({ entrance }) => entrance.some(({ shape }) => shape === 'route')),
     names: new Map(thingsOf(scene).map(({ key, name }) => [key, name])),
   };
-}
-
-/** ReplicaSets have boxes where the workload itself is the subject, or where the learner looks at them. Elsewhere the pods carry their revisions. */
-function isNested({ owners }: Owner, { chains, sources, wall }: Tier, group: Group, scene: ByOwnerScene): boolean {
-  if (owners.some(({ key, revision }) => revision === undefined || emphasisOf(key, scene) !== undefined)) return true;
-  const isAlone = group.tiers.length === 1 && !group.frame && !wall && chains.length + sources.length === 0;
-  const least = isAboutPicking(scene.askedDetails) ? 2 : 1;
-  return owners.length >= least && isAlone && scene.askedDetails.every((kind) => outerDetails.includes(kind));
 }

@@ -1,12 +1,13 @@
 /** A workload as a box around its pods. A Deployment or a CronJob stands around the boxes of what it owns. */
+
 import type { Owner } from '../../../pictures/facts/thing.ts';
+import { allPodsOf } from '../../../pictures/scene/by-owner/members.ts';
 import type { Style } from '../../theme.ts';
 import { type Block, beside, boxed, type Edge, lines, stacked } from '../parts/block.ts';
 import { edgeOf, styleOfRevision } from '../parts/look.ts';
 import { span } from '../parts/phrase.ts';
 import type { Area, Sheet } from '../parts/sheet.ts';
 import { partWordsIn } from '../parts/words.ts';
-import { allPodsOf } from './members.ts';
 import { labelled } from './owner-label.ts';
 import type { Pen } from './pen.ts';
 import { podsBlock } from './pods-in-box.ts';

@@ -1,5 +1,7 @@
 /** The words in the lower edge of an owner's box: `Deployment menu · 2/3 ─── wants [−] 3 [+]`, or `ReplicaSet #2 · 1 → 2 · menu:2.0`. */
+
 import { type DetailKind, isTrouble, type Owner } from '../../../pictures/facts/thing.ts';
+import { allPodsOf } from '../../../pictures/scene/by-owner/members.ts';
 import type { Style } from '../../theme.ts';
 import { type Block, keyed, widthInEdge, writeInEdge } from '../parts/block.ts';
 import { controlsOn } from '../parts/controls.ts';
@@ -8,7 +10,6 @@ import { markOf, nameOf, stateOf, stateStyles, styleOfRevision } from '../parts/
 import { asManyAsFit, dot, firstThatFits, type Phrase, separated, span, widthOf } from '../parts/phrase.ts';
 import { kindOf } from '../parts/things.ts';
 import { partWordsIn } from '../parts/words.ts';
-import { allPodsOf } from './members.ts';
 import type { Pen } from './pen.ts';
 
 /**

@@ -1,9 +1,10 @@
 /** The pods of one box, in the form's manner. */
+
 import { isFault, isTrouble, type Pod, type Pods } from '../../../pictures/facts/thing.ts';
+import { emphasisOf } from '../../../pictures/scene/emphasis.ts';
 import { type Block, beside, keyed, largest, lines, stacked } from '../parts/block.ts';
 import { controlsOn } from '../parts/controls.ts';
 import { detailRows } from '../parts/details.ts';
-import { emphasisOf } from '../parts/look.ts';
 import { firstThatFits, isEmpty, type Phrase, padded, separated, span, twoSpaces, widthOf } from '../parts/phrase.ts';
 import {
   countsBeyond,

@@ -1,6 +1,7 @@
 /** What the pods of a tier use: sources on their left and chains on their right, or both below them. */
 
 import { type Link, type Thing, unrevealed } from '../../../pictures/facts/thing.ts';
+import { allPodsOf } from '../../../pictures/scene/by-owner/members.ts';
 import type { Tier } from '../../../pictures/scene/cluster-scene.ts';
 import type { Point } from '../../canvas.ts';
 import { type Block, keyed, largest, lines, stacked, total } from '../parts/block.ts';
@@ -9,7 +10,7 @@ import { type Brush, stateOf } from '../parts/look.ts';
 import { isEmpty, type Phrase, separated, span, twoSpaces, widthOf } from '../parts/phrase.ts';
 import type { Area, Sheet } from '../parts/sheet.ts';
 import { cardOf, isRound, kindOf, pillOf, type ThingForm } from '../parts/things.ts';
-import { keysOfCore, podsOfTier } from './members.ts';
+import { keysOfCore } from './members.ts';
 import { once, type Pen } from './pen.ts';
 import { arrowOf, linksBetween, type Wire } from './wires.ts';
 
@@ -137,7 +138,7 @@ function join(
 export function wireSides(sheet: Sheet, tier: Tier, core: Area, pen: Pen): void {
   const keys = keysOfCore(tier);
   const seated =
-    pen.form.pods === 'rows' ? podsOfTier(tier).filter(({ key }) => sheet.areas.get(key)?.height === 1) : [];
+    pen.form.pods === 'rows' ? allPodsOf(tier).listed.filter(({ key }) => sheet.areas.get(key)?.height === 1) : [];
   const others = keys.filter((key) => !seated.some((pod) => pod.key === key));
   const endsAt = (y: number): End[] => [
     ...seated.map(({ key }): End => [[key], core, sheet.areas.get(key)?.y ?? y]),

@@ -1,9 +1,11 @@
 /** Draws links as wires: whole, stale or broken, and thick where the latest request has passed. */
+
 import { isTrouble, type Link } from '../../../pictures/facts/thing.ts';
 import type { Arranged } from '../../../pictures/scene/cluster-scene.ts';
+import { emphasisOf } from '../../../pictures/scene/emphasis.ts';
 import { cellsAlong, type Point } from '../../canvas.ts';
 import type { Style } from '../../theme.ts';
-import { emphasisOf, stateStyles } from '../parts/look.ts';
+import { stateStyles } from '../parts/look.ts';
 import { type Phrase, span } from '../parts/phrase.ts';
 import type { Sheet } from '../parts/sheet.ts';
 

@@ -1,12 +1,12 @@
 /** A detail of a thing in one row: a label, a value, a probe, a gauge. */
+
 import { objectWordsIn } from '../../../pictures/facts/objects/words.ts';
-import { type Detail, isTrouble, mask, type Thing } from '../../../pictures/facts/thing.ts';
+import { type Detail, type DetailKind, isTrouble, type Thing } from '../../../pictures/facts/thing.ts';
+import { hasTrouble, isPicked, textOfDetail } from '../../../pictures/scene/detail-text.ts';
 import { detailsAt } from '../../../pictures/scene/levels.ts';
-import { withoutPrefix } from '../../../pictures/scene/signs.ts';
-import { glyphs } from '../../../words/health.ts';
+import type { Style } from '../../theme.ts';
 import { type Brush, stateStyles } from './look.ts';
 import { firstThatFits, isEmpty, type Phrase, padded, separated, span } from './phrase.ts';
-import { partWordsIn } from './words.ts';
 
 const gaugeWidth = 6;
 /** A gauge of two levels is this long, if its row may be `wideRow` cells wide. */
@@ -25,7 +25,7 @@ export const widestDetail = 48;
  * @returns       a row for each detail that the thing shows at the brush's level. The last one counts those that are left out.
  */
 export function detailRows(thing: Thing, brush: Brush, widest = widestDetail): Phrase[] {
-  const { leftOut, shown } = detailsAt(thing, brush.level, (detail) => isPicked(detail, brush) || hasTrouble(detail));
+  const { leftOut, shown } = detailsAt(thing, brush.level, brush.scene);
   const rows = shown.map((detail) => detailOf(detail, brush, widest)).filter((row) => !isEmpty(row));
   const count = leftOut + shown.length - rows.length;
   const last = shown.at(-1);
@@ -40,7 +40,8 @@ export function detailRows(thing: Thing, brush: Brush, widest = widestDetail): P
 export function detailOf(detail: Detail, brush: Brush, widest = widestDetail): Phrase {
   const { health, word = '' } = detail;
   const style = health !== undefined && hasTrouble(detail) ? stateStyles[health] : 'dim';
-  const sign = signOf(detail, brush);
+  const signStyle = isPicked(detail, brush.scene) ? 'accent' : health && stateStyles[health];
+  const sign = [span(textOfDetail(detail, brush.scene).sign, signStyle)];
   const forms = formsOf(detail, brush, widest);
   const remark = detail.kind === 'field' && word !== '' ? `(${word})` : word;
   const worded = forms.map((form) => separated([sign, form, [span(remark, style)]]));
@@ -57,74 +58,40 @@ export function detailOf(detail: Detail, brush: Brush, widest = widestDetail): P
   );
 }
 
-function hasTrouble({ health }: Detail): boolean {
-  return health !== undefined && isTrouble({ health });
-}
-
-function isPicked({ kind, name, value }: Detail, { scene }: Brush): boolean {
-  return kind === 'label' && scene.attention.picked.includes(`${name}=${value}`);
-}
-
-function signOf(detail: Detail, brush: Brush): Phrase {
-  const { health, kind } = detail;
-  if (isPicked(detail, brush)) return [span('✓', 'accent')];
-  if (health === undefined) return [];
-  if (hasTrouble(detail)) return [span(glyphs[health], stateStyles[health])];
-  return (kind === 'probe' || kind === 'rule') && health === 'good' ? [span('✓', 'good')] : [];
-}
+/** A value is faint unless it is named here. */
+const valueStyles: Readonly<Partial<Record<DetailKind, Style | undefined>>> = {
+  field: 'code',
+  file: 'code',
+  label: undefined,
+  mount: undefined,
+  nodeLabel: 'code',
+  rule: undefined,
+  selector: undefined,
+  taint: 'code',
+  value: 'code',
+};
 
 /** @returns the detail without its sign and its word, the longest form first */
 function formsOf(detail: Detail, brush: Brush, widest: number): Phrase[] {
-  const { health, isMasked, kind, name, share, usedShare, value } = detail;
-  const style = health === 'off' ? 'dim' : health && hasTrouble(detail) ? stateStyles[health] : undefined;
-  const named = [span(name, style)];
-  const faintValue = [span(value, 'dim')];
-  switch (kind) {
-    case 'address':
-    case 'node':
-      return [separated([[span(name, 'dim')], faintValue])];
-    case 'container': {
-      const box = [span('[', 'border'), ...named, span(']', 'border')];
-      return [separated([box, faintValue]), separated([box, [span(value.replace(/.*\//, ''), 'dim')]]), box];
-    }
-    case 'field':
-      return [separated([[span(`${name}:`, style ?? 'dim')], [span(value, style ?? 'code')]]), named];
-    case 'file':
-      return [separated([named, [span(value === '' ? '' : `"${value}"`, style ?? 'code')]]), named];
-    case 'label':
-      return [
-        [
-          isPicked(detail, brush)
-            ? span(`${name}=${value}`, 'bold', 'accent')
-            : span(name === '' ? value : `${name}=${value}`, style),
-        ],
-      ];
-    case 'nodeLabel':
-    case 'taint':
-      return [value, withoutPrefix(value)].map((each) => separated([[span(name, 'dim')], [span(each, 'code')]]));
-    case 'selector':
-      return [[span(`${partWordsIn[brush.scene.language].picks} `, 'dim'), span(pairOf(name, value), style)]];
-    case 'value':
-      if (isMasked) return [[span(`${name}=${mask}`, style)], named];
-      return value === ''
-        ? [named]
-        : [[span(`${name}=`, style), span(value, style ?? 'code')], [span(`${name}=…`, style)]];
-    case 'mount':
-    case 'rule':
-      return [separated([named, [span(value, style)]], span(' → ', 'dim')), named];
-    case 'load':
-      return loadForms(detail, brush);
-    case 'resource': {
-      const isLong = usedShare !== undefined && widest >= wideRow;
-      const gauge = share === undefined ? [] : gaugeOf(share, detail, isLong ? longGaugeWidth : gaugeWidth);
-      const figures = [span(value, style)];
-      const whole = separated([isLong ? padded(named, nameWidth) : named, gauge, figures]);
-      return [whole, separated([named, figures]), separated([named, gauge])];
-    }
-    case 'probe':
-    case 'remark':
-      return [separated([named, faintValue]), named];
+  const { health, kind, share, usedShare } = detail;
+  if (kind === 'load') return loadForms(detail, brush);
+  const { joint, lead, name, shortValue, value } = textOfDetail(detail, brush.scene);
+  const state = health === 'off' ? 'dim' : health && hasTrouble(detail) ? stateStyles[health] : undefined;
+  if (isPicked(detail, brush.scene)) return [[span(name + joint + value, 'bold', 'accent')]];
+  const bare = [span(name, state)];
+  const named = kind === 'container' ? [span('[', 'border'), ...bare, span(']', 'border')] : bare;
+  if (kind === 'resource') {
+    const isLong = usedShare !== undefined && widest >= wideRow;
+    const gauge = share === undefined ? [] : gaugeOf(share, detail, isLong ? longGaugeWidth : gaugeWidth);
+    const figures = [span(value, state)];
+    const whole = separated([isLong ? padded(named, nameWidth) : named, gauge, figures]);
+    return [whole, separated([named, figures]), separated([named, gauge])];
   }
+  const style = kind in valueStyles ? (state ?? valueStyles[kind]) : 'dim';
+  const forms = [value, shortValue].map((text) =>
+    separated([[span(lead, 'dim')], text === '' ? named : [...named, span(joint, state), span(text, style)]]),
+  );
+  return kind === 'container' ? [...forms, named] : forms;
 }
 
 /** `cpu    ███████████░ 180%` above `target ███░░░░░░░░░  50%`, or a pod's `▇ 360m`. */
@@ -137,10 +104,6 @@ function loadForms(detail: Detail, { scene }: Brush): Phrase[] {
   const named = padded([span(name)], objectWordsIn[scene.language].target.length);
   const gauge = share === undefined ? [] : gaugeOf(share, detail, loadGaugeWidth);
   return [separated([named, gauge, [span(value.padStart(4))]]), [span(`${name} ${value}`)]];
-}
-
-function pairOf(name: string, value: string): string {
-  return name === '' || value === '' ? name + value : `${name}=${value}`;
 }
 
 /** `███░░░`, or `█▒▒░░░` if only a part of its share is in use. It is empty only at 0, and full only at 1. */

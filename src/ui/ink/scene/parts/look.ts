@@ -1,7 +1,9 @@
 /** How a thing looks at this moment: its state, and its emphasis by the scene's attention and notes. */
+
 import type { PictureControl } from '../../../pictures/controls/control.ts';
 import { isFault, isTrouble, type Revision, type State, type Thing } from '../../../pictures/facts/thing.ts';
-import type { Arranged, Note } from '../../../pictures/scene/cluster-scene.ts';
+import type { Arranged } from '../../../pictures/scene/cluster-scene.ts';
+import { type Emphasis, emphasisOf, isSolid } from '../../../pictures/scene/emphasis.ts';
 import type { Level } from '../../../pictures/scene/levels.ts';
 import { glyphs, type Health } from '../../../words/health.ts';
 import { shortened } from '../../../words/shortened.ts';
@@ -21,24 +23,6 @@ export interface Brush {
 export const stateStyles: Readonly<Record<Health, Style>> = { ...healthStyle, working: 'warn' };
 
 const longestName = 28;
-
-export type Emphasis = Note['moment'] | 'changed' | 'named' | 'read';
-
-/** @returns the strongest emphasis of the thing with this key */
-export function emphasisOf(key: string, { attention, notes }: Arranged): Emphasis | undefined {
-  const moment = (['beat', 'cause', 'mended'] as const).find((wanted) =>
-    notes.some((note) => note.at === key && note.moment === wanted),
-  );
-  return moment ?? (['changed', 'read', 'named'] as const).find((kind) => attention[kind].includes(key));
-}
-
-/** On the stage, only the subject and the trouble are solid. */
-export function isSolid(thing: Thing, scene: Arranged): boolean {
-  const { solid } = scene.attention;
-  return (
-    solid === undefined || solid.includes(thing.key) || isTrouble(thing) || emphasisOf(thing.key, scene) === 'beat'
-  );
-}
 
 /** @returns undefined while it is the only revision */
 export function styleOfRevision(revision: Revision | undefined, isFilled = false): Style | undefined {

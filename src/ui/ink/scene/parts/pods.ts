@@ -1,11 +1,13 @@
 /** A pod as a sign, as a sign with its name, and as a card; and many pods as a count. */
+
 import { isTrouble, type Pod, type PodCount, type Pods } from '../../../pictures/facts/thing.ts';
+import { emphasisOf, isSolid } from '../../../pictures/scene/emphasis.ts';
 import { podSigns } from '../../../pictures/scene/signs.ts';
 import { type Style, solidStyle } from '../../theme.ts';
 import { type Block, boxed, keyed, lines } from './block.ts';
 import { controlsOn } from './controls.ts';
 import { detailOf, detailRows } from './details.ts';
-import { type Brush, edgeOf, emphasisOf, isSolid, markOf, nameOf, stateStyles, styleOfRevision } from './look.ts';
+import { type Brush, edgeOf, markOf, nameOf, stateStyles, styleOfRevision } from './look.ts';
 import { isEmpty, opening, type Phrase, restyled, separated, space, span, widthOf } from './phrase.ts';
 
 export interface PodForm {

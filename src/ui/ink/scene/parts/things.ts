@@ -75,7 +75,7 @@ export function pillOf(thing: Thing, brush: Brush, form: ThingForm = {}): Phrase
 /** A frame with the thing's name above, its details inside, and its state below. */
 export function cardOf(thing: Thing, brush: Brush, form: ThingForm = {}): Block {
   const details = detailRows(thing, brush, form.widest);
-  const hasLoad = showsWholeLoad(thing, brush.level);
+  const hasLoad = showsWholeLoad(thing, brush.level, brush.scene);
   const rows = hasLoad ? details.slice(0, -1) : details;
   const mark = markOf(thing, brush.scene);
   const status = isEmpty(mark) ? statusOf(thing, brush, form) : [];

@@ -1,6 +1,8 @@
 /** The words that the terminal adds to the parts of a scene. */
+
 import type { Bilingual } from '../../../../sim/lib/language.ts';
 import type { Lifecycle } from '../../../pictures/facts/thing.ts';
+import { sceneWordsIn } from '../../../pictures/scene/spoken-words.ts';
 
 type ShortStates = Readonly<Partial<Record<Lifecycle, string>>>;
 
@@ -10,22 +12,18 @@ const shortStates: Bilingual<ShortStates> = {
 };
 
 const en = {
+  ...sceneWordsIn.en,
   /** For a column that is too narrow for kubectl's word. */
   shortStates: shortStates.en,
-  picks: 'picks',
   wants: 'wants',
-  noPods: 'no pods',
-  more: (count: number) => `+${count} more`,
   switchOff: 'stop',
   switchOn: 'start',
 };
 
 const es: typeof en = {
+  ...sceneWordsIn.es,
   shortStates: shortStates.es,
-  picks: 'elige',
   wants: 'pide',
-  noPods: 'sin pods',
-  more: (count) => `+${count} más`,
   switchOff: 'parar',
   switchOn: 'iniciar',
 };

@@ -30,10 +30,7 @@ export function withAttention<Scene extends ClusterScene>(scene: Scene, subject:
     ...pickedBy(command, things, subject),
     ...wayOfCall(command?.call, scene, focus?.stepText ?? ''),
   };
-  // A selector makes the labels the most useful detail.
-  const wantsLabels = attention.picked.length > 0 && !scene.askedDetails.includes('label');
-  const others = scene.furtherDetails.filter((kind) => kind !== 'label');
-  return { ...scene, attention, furtherDetails: wantsLabels ? ['label', ...others] : scene.furtherDetails };
+  return { ...scene, attention };
 }
 
 /** The same command would no longer return an object that is gone, was replaced under its name, or has lost the labels. */

@@ -1,4 +1,5 @@
 /** The notes of a scene by owner: the worst thing that `kubectl get` prints about each box, and what is not drawn. */
+
 import { shortName } from '../../../../lessons/run/moments/target.ts';
 import type { Pod as ApiPod } from '../../../../sim/k8s/api/types.ts';
 import { podView } from '../../../cluster/cluster-view.ts';
@@ -12,6 +13,7 @@ import { all, textAt } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { podsOfEntry, workloadNamed } from '../../subject/workloads.ts';
 import { type Group, type Note, thingsOfGroup, thingsOfTier } from '../cluster-scene.ts';
+import { sceneWordsIn } from '../spoken-words.ts';
 import { byOwnerWords } from './words.ts';
 
 const mostNames = 3;
@@ -86,7 +88,7 @@ function symptomOfCount({ focus, language, world }: Subject, owner: Owner): Note
   const isChanging = counts.some(({ health, lifecycle }) => health === 'working' || /^(leaving|gone)$/.test(lifecycle));
   if (!workload || workload.kind.endsWith('Job') || isChanging || isRecent(world, workload.metadata.creationTimestamp))
     return undefined;
-  if (owner.wanted === 0) return focus ? symptom(owner.key, 'warning', words.noPods) : undefined;
+  if (owner.wanted === 0) return focus ? symptom(owner.key, 'warning', sceneWordsIn[language].noPods) : undefined;
   // A rollout waits a moment between its steps.
   if (podsOfEntry(world, owner.key).some(({ metadata }) => isRecent(world, metadata.creationTimestamp)))
     return undefined;

@@ -4,7 +4,6 @@ import type { Bilingual } from '../../../../sim/lib/language.ts';
 const listed = (names: readonly string[], more: number) => `${names.join(', ')}${more > 0 ? ` +${more}` : ''}`;
 
 const english = {
-  noPods: 'no pods',
   notCreated: (count: number) => `${count} not created`,
   refused: (count: number) => `Pod Security refuses ${count === 1 ? '1 pod' : `${count} pods`}`,
   upToDate: (count: number) => `${count} up to date`,
@@ -15,7 +14,6 @@ const english = {
 };
 
 const spanish: typeof english = {
-  noPods: 'sin pods',
   notCreated: (count) => `${count} sin crear`,
   refused: (count) => `Pod Security rechaza ${count === 1 ? '1 pod' : `${count} pods`}`,
   upToDate: (count) => (count === 1 ? '1 actualizado' : `${count} actualizados`),

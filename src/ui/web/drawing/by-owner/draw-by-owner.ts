@@ -1,16 +1,17 @@
 /** Draws the arrangement by owner: groups, in which requests come from above and pass from tier to tier. */
+
 import { isFault, type Link } from '../../../pictures/facts/thing.ts';
+import { allPodsOf } from '../../../pictures/scene/by-owner/members.ts';
 import { type ByOwnerScene, type Group, thingsOfGroup } from '../../../pictures/scene/cluster-scene.ts';
 import type { Drawing, Shape } from '../../frame/drawing.ts';
 import type { DrawingRoom } from '../room.ts';
 import { drawingOf, fitScene } from '../shapes/fit.ts';
 import { shapeAt, wiringOf } from '../shapes/wires.ts';
 import { groupsPiece } from './groups.ts';
-import { podsIn } from './owner.ts';
 
 export function drawByOwner(scene: ByOwnerScene, room: DrawingRoom): Drawing {
   const fitted = (groups: readonly Group[]) =>
-    fitScene(scene, room, (each, size) => groupsPiece(each, groups, scene.groups, size));
+    fitScene(scene, room, (each, size) => groupsPiece(each, groups, scene, size));
   const whole = fitted(scene.groups);
   const drawn = scene.groups.filter((group) =>
     thingsOfGroup(group).some(({ key }) => shapeAt(whole.piece.shapes, key)),
@@ -27,7 +28,7 @@ function withStandIns(scene: ByOwnerScene, shapes: readonly Shape[]): ByOwnerSce
   for (const { owners, services } of scene.groups.flatMap(({ tiers }) => tiers)) {
     const undrawn = services.filter(({ key }) => !shapeAt(shapes, key));
     for (const owner of owners.filter(({ key }) => shapeAt(shapes, key)?.kind === 'card').reverse())
-      for (const { key } of [...podsIn(owner).listed, ...undrawn]) standIns.set(key, owner.key);
+      for (const { key } of [...allPodsOf(owner).listed, ...undrawn]) standIns.set(key, owner.key);
   }
   const drawn = (key: string) => standIns.get(key) ?? key;
   const links = new Map<string, Link>();

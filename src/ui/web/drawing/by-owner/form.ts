@@ -1,4 +1,5 @@
 /** The forms in which the groups are drawn at one level of detail. */
+import type { ByOwnerScene } from '../../../pictures/scene/cluster-scene.ts';
 import type { Context } from '../shapes/context.ts';
 
 export interface Form {
@@ -9,6 +10,7 @@ export interface Form {
 }
 
 export interface OwnerContext extends Context {
+  readonly scene: ByOwnerScene;
   readonly form: Form;
 }
 

@@ -1,5 +1,6 @@
 /** The groups of a scene stand side by side or in rows, each inside its namespace or release. */
-import type { Group, Tier } from '../../../pictures/scene/cluster-scene.ts';
+import { allPodsOf } from '../../../pictures/scene/by-owner/members.ts';
+import type { ByOwnerScene, Group, Tier } from '../../../pictures/scene/cluster-scene.ts';
 import type { Size } from '../../frame/drawing.ts';
 import { type BoxOptions, boxPiece, marginOf } from '../shapes/card.ts';
 import type { Context } from '../shapes/context.ts';
@@ -8,7 +9,6 @@ import { visitorPiece } from '../shapes/visitor.ts';
 import { drawingWords } from '../shapes/words.ts';
 import { applicationPiece } from './application.ts';
 import { type Form, formsOf, type OwnerContext } from './form.ts';
-import { podsIn } from './owner.ts';
 
 const mostColumns = 3;
 /** No tier with a workload is smaller, with the gap after it. */
@@ -19,10 +19,10 @@ const fewPods = 8;
 const fewTiers = 4;
 
 /**
- * @param all  the groups of the scene. The tiers that are left out are counted
- * @returns    the first arrangement that fits, or else a piece that is too large
+ * @param groups  some of the scene. The tiers that are left out are counted
+ * @returns       the first arrangement that fits, or else a piece that is too large
  */
-export function groupsPiece(context: Context, groups: readonly Group[], all: readonly Group[], room: Size): Piece {
+export function groupsPiece(context: Context, groups: readonly Group[], scene: ByOwnerScene, room: Size): Piece {
   const isPoorest = context.level.pods === 'counts';
   const selections = isPoorest ? everFewer(groups) : [groups];
   const last = isPoorest ? selections.at(-1) : undefined;
@@ -30,8 +30,8 @@ export function groupsPiece(context: Context, groups: readonly Group[], all: rea
   for (const shown of selections)
     for (const form of formsOf(context).filter((each) => shown === last || mayFit(context, shown, each, room)))
       for (let columns = 1; columns <= Math.min(shown.length, mostColumns); columns++) {
-        piece = inColumns({ ...context, form }, shown, columns, room);
-        const left = tiersIn(all) - tiersIn(shown);
+        piece = inColumns({ ...context, scene, form }, shown, columns, room);
+        const left = tiersIn(scene.groups) - tiersIn(shown);
         const more = left > 0 ? text(drawingWords[context.scene.language].more(left), 'text') : nothing;
         piece = stack([piece, loose('more tiers', more)], 2);
         if (piece.width <= room.width && piece.height <= room.height) return piece;
@@ -41,7 +41,7 @@ export function groupsPiece(context: Context, groups: readonly Group[], all: rea
 
 /** Saves laying out a large scene in every form, several times a second. */
 function mayFit({ isTight, level }: Context, groups: readonly Group[], form: Form, { height, width }: Size): boolean {
-  const listed = groups.flatMap(({ tiers }) => tiers.flatMap((tier) => podsIn(tier).listed));
+  const listed = groups.flatMap(({ tiers }) => tiers.flatMap((tier) => allPodsOf(tier).listed));
   // Most pods that are gone become a count.
   const pods = listed.filter(({ lifecycle }) => lifecycle !== 'gone').length;
   const podArea = isTight ? namedPodArea.small : namedPodArea.large;

@@ -1,6 +1,7 @@
 /** A workload is a box around what it owns: its pods, or its ReplicaSets or Jobs with theirs. */
-import { isFault, type Owner, type PodCount, type Pods } from '../../../pictures/facts/thing.ts';
-import { isAboutPicking } from '../../../pictures/scene/cluster-scene.ts';
+
+import { isFault, type Owner } from '../../../pictures/facts/thing.ts';
+import { allPodsOf, isNested } from '../../../pictures/scene/by-owner/members.ts';
 import { stateWords } from '../../frame/drawing.ts';
 import { boxPiece, marginOf, titlePiece } from '../shapes/card.ts';
 import { type Context, hueOf, outlineOf } from '../shapes/context.ts';
@@ -16,31 +17,18 @@ export interface OwnerRoom {
   readonly least: number;
   readonly most: number;
   readonly isListed: boolean;
-  /** The scene is about this workload, so even its only ReplicaSet is drawn. */
-  readonly isSubject: boolean;
 }
 
 const leastPodsWidth = 52;
-
-/** Its own pods, and those of what it owns. */
-export function podsIn({ owners, pods }: Pick<Owner, 'owners' | 'pods'>): Pods {
-  const all = [...owners.map(podsIn), pods];
-  const counts = new Map<string, PodCount>();
-  for (const each of all.flatMap((some) => some.counts)) {
-    const state = `${each.lifecycle} ${each.health}`;
-    counts.set(state, { ...each, count: each.count + (counts.get(state)?.count ?? 0) });
-  }
-  const total = all.reduce((sum, some) => sum + some.total, 0);
-  return { listed: all.flatMap(({ listed }) => listed), counts: [...counts.values()], total };
-}
 
 export function ownerPiece(context: OwnerContext, owner: Owner, room: OwnerRoom): Piece {
   if (context.form.owners === 'lines') return linePiece(context, owner, room.most);
   const margins = 2 * marginOf(context);
   const inner = { ...room, least: room.least - margins, most: room.most - margins };
-  const content = isNested(context, owner, room)
-    ? stack([innerOwners(context, owner.owners, inner), podsPiece(context, owner.key, owner.pods, inner.most)], 8)
-    : allPods(context, owner, inner);
+  const content =
+    context.form.owners === 'nested' && isNested(owner, context.scene)
+      ? stack([innerOwners(context, owner.owners, inner), podsPiece(context, owner.key, owner.pods, inner.most)], 8)
+      : allPods(context, owner, inner);
   const corner = row([countPiece(context, owner), controlsPiece(context, owner)], 14);
   const most = inner.most - corner.width - 12;
   const title = stack([titlePiece(context, owner, most, 0), ownDetails(context, owner, most)], 2, 0);
@@ -61,7 +49,7 @@ function linePiece(context: OwnerContext, owner: Owner, most: number): Piece {
   const isCrowded = tiers === 'down' && title.width + leastPodsWidth + full.width + 30 > most;
   const corner = isCrowded ? countPiece(context, owner) : full;
   const between = most - title.width - corner.width - 30;
-  const pods = (width: number) => podsPiece(context, owner.key, podsIn(owner), width);
+  const pods = (width: number) => podsPiece(context, owner.key, allPodsOf(owner), width);
   const line = row([title, pods(Math.max(leastPodsWidth, between)), corner], 8);
   // Pods that would take several short rows get the whole width.
   const whole = line.height > 60 ? stack([pods(most - 14), row([title, corner], 16)], 4) : line;
@@ -69,20 +57,11 @@ function linePiece(context: OwnerContext, owner: Owner, most: number): Piece {
   return enclosed(padded(tiers === 'layers' ? narrow : whole, 7, 3), outlineOf(context, owner, 'card'));
 }
 
-function isNested(
-  { form, scene: { askedDetails, attention, notes } }: OwnerContext,
-  { owners }: Owner,
-  room: OwnerRoom,
-): boolean {
-  const isPointedAt = ({ key }: Owner) => attention.named.includes(key) || notes.some(({ at }) => at === key);
-  // Beside a setting or a volume, the hues of the pods tell their revisions.
-  const isSubject = room.isSubject && !isAboutPicking(askedDetails);
-  const isWorthIt = isSubject || (owners.length > 1 && !room.isListed) || owners.some(isPointedAt);
-  return form.owners === 'nested' && owners.length > 0 && isWorthIt;
-}
-
 function allPods(context: Context, owner: Owner, { isListed, most }: OwnerRoom): Piece {
-  return within(podsPiece(context, owner.key, podsIn(owner), most, { isListed }), isListed ? {} : roomForPods(context));
+  return within(
+    podsPiece(context, owner.key, allPodsOf(owner), most, { isListed }),
+    isListed ? {} : roomForPods(context),
+  );
 }
 
 /** They stand side by side, have one height, and share the spare width. */

@@ -1,11 +1,13 @@
 /** A tier: its sources on the left, its workloads inside their wall, and its chains on the right. */
+
 import type { Thing } from '../../../pictures/facts/thing.ts';
+import { allPodsOf } from '../../../pictures/scene/by-owner/members.ts';
 import { type Tier, thingsOfTier } from '../../../pictures/scene/cluster-scene.ts';
 import { boxPiece, cardPiece, marginOf } from '../shapes/card.ts';
 import { flow, nothing, type Piece, row, stack } from '../shapes/piece.ts';
 import { podsPiece } from '../shapes/pod.ts';
 import type { OwnerContext } from './form.ts';
-import { ownerPiece, podsIn } from './owner.ts';
+import { ownerPiece } from './owner.ts';
 
 export interface TierPiece extends Piece {
   /** The x of the middle of its pods. */
@@ -49,14 +51,14 @@ function corePiece(context: OwnerContext, tier: Tier, width: number, isAlone: bo
   const isSubject = isAlone && !wall && sources.length + chains.length === 0 && owners.length === 1;
   const least = isSubject && pods.total === 0 ? Math.min(most, subjectWidth) : 0;
   const key = `beside ${thingsOfTier(tier)[0]?.key}`;
-  const pieces = owners.map((owner) => ownerPiece(context, owner, { most, least, isListed, isSubject }));
+  const pieces = owners.map((owner) => ownerPiece(context, owner, { most, least, isListed }));
   const core = flow([...pieces, podsPiece(context, key, pods, most, { isListed, showsGroup: true })], most, [gap, gap]);
   return wall ? boxPiece(context, wall, core, { isTitleBelow: true }) : core;
 }
 
 /** A few pods whose wires all come from the side stand one below the other, so that each wire is straight and short. */
 function hasListedPods({ level, scene }: OwnerContext, tier: Tier): boolean {
-  const keys = podsIn(tier).listed.map(({ key }) => key);
+  const keys = allPodsOf(tier).listed.map(({ key }) => key);
   const isCalled =
     tier.services.length > 0 || scene.links.some(({ kind, to }) => kind === 'traffic' && keys.includes(to));
   const hasSides = tier.sources.length + tier.chains.length > 0;

@@ -1,8 +1,9 @@
 /** What every piece of a scene is drawn with, and the emphasis that a thing gets from it. */
 
 import type { PictureControl } from '../../../pictures/controls/control.ts';
-import { isFault, isTrouble, type Pod, type Revision, type Thing } from '../../../pictures/facts/thing.ts';
+import { isFault, type Pod, type Revision, type Thing } from '../../../pictures/facts/thing.ts';
 import type { Arranged } from '../../../pictures/scene/cluster-scene.ts';
+import { emphasesOf, isPassedOver, isSolid } from '../../../pictures/scene/emphasis.ts';
 import type { Level } from '../../../pictures/scene/levels.ts';
 import { xrayOf } from '../../frame/controls.ts';
 import type { ShapeKind } from '../../frame/drawing.ts';
@@ -29,29 +30,21 @@ export function outlineOf(context: Context, thing: Thing, kind: ShapeKind, looks
     key,
     kind,
     health,
-    looks: ['thing', `a-${thing.shape}`, looks, ...emphasisOf(context, thing)].filter(Boolean).join(' '),
+    looks: ['thing', `a-${thing.shape}`, looks, ...looksOf(context, thing)].filter(Boolean).join(' '),
     name: [thing.kind, name, word].filter(Boolean).join(' '),
     action: id === undefined ? undefined : xrayOf(id),
   };
 }
 
-function emphasisOf({ scene: { attention, notes } }: Context, thing: Thing): string[] {
-  const { changed, named, picked, read, solid } = attention;
-  const { key } = thing;
-  const moments = notes.filter(({ at }) => at === key).map(({ moment }) => moment);
-  const lacks = (pair: string) => !thing.details.some(({ name, value }) => `${name}=${value}` === pair);
-  const isPassedOver = thing.shape === 'pod' && !read.includes(key) && picked.some(lacks);
-  const isBackdrop = solid !== undefined && !solid.includes(key) && !isTrouble(thing);
-  const emphasis = {
+function looksOf({ scene }: Context, thing: Thing): string[] {
+  const looks = {
     missing: thing.isMissing,
     faulty: isFault(thing),
-    read: read.includes(key) || moments.includes('beat'),
-    changed: changed.includes(key),
-    named: named.includes(key),
-    solid: solid?.includes(key),
-    faded: isPassedOver || isBackdrop,
-    cause: moments.includes('cause'),
-    mended: moments.includes('mended'),
+    solid: scene.attention.solid?.includes(thing.key),
+    faded: isPassedOver(thing, scene) || !isSolid(thing, scene),
   };
-  return Object.entries(emphasis).flatMap(([name, isSet]) => (isSet ? [name] : []));
+  return [
+    ...Object.entries(looks).flatMap(([name, isSet]) => (isSet ? [name] : [])),
+    ...emphasesOf(thing.key, scene).map((emphasis) => (emphasis === 'beat' ? 'read' : emphasis)),
+  ];
 }

@@ -1,9 +1,8 @@
 /** The details of a thing: labels as tags, containers, files, gauges, values and rules. */
 
-import { type Detail, isTrouble, mask, type State, type Thing } from '../../../pictures/facts/thing.ts';
+import { type Detail, isTrouble, type State, type Thing } from '../../../pictures/facts/thing.ts';
+import { textOfDetail } from '../../../pictures/scene/detail-text.ts';
 import { detailsAt } from '../../../pictures/scene/levels.ts';
-import { withoutPrefix } from '../../../pictures/scene/signs.ts';
-import { glyphs } from '../../../words/health.ts';
 import { stateWords } from '../../frame/drawing.ts';
 import type { Context } from './context.ts';
 import {
@@ -29,10 +28,7 @@ const longGauge = { width: 440, height: 9 };
 
 /** @param most  the width at which a detail takes a second line */
 export function detailsPiece(context: Context, thing: Thing, most: number, alignment: Alignment = 0.5): Piece {
-  const { picked } = context.scene.attention;
-  const comesFirst = ({ health = 'unrevealed', name, value }: Detail) =>
-    picked.includes(`${name}=${value}`) || isTrouble({ health });
-  const { leftOut, shown } = detailsAt(thing, context.level, comesFirst);
+  const { leftOut, shown } = detailsAt(thing, context.level, context.scene);
   const pieces = shown.map((detail, index) =>
     detailPiece(context, detail, {
       most,
@@ -61,40 +57,41 @@ interface DetailRoom {
 }
 
 function detailPiece(context: Context, detail: Detail, { alignment, isFirstOfKind, isWall, most }: DetailRoom): Piece {
-  const { health = 'unrevealed', isMasked, kind, name, share, value, word = '' } = detail;
+  const { health = 'unrevealed', kind, share, word = '' } = detail;
+  const said = textOfDetail(detail, context.scene);
+  const { joint, lead, name, shortValue, value } = said;
   const tone = health === 'unrevealed' ? undefined : health;
-  const sign = tone && (isTrouble({ health }) || kind === 'probe' || kind === 'rule') ? `${glyphs[health]} ` : '';
+  const sign = said.sign && `${said.sign} `;
   const code = (content: string, looks?: string) => text(content, 'code', { looks, most: Math.max(most, 220) });
   const main = (content: string) => text(sign + content, 'code', { tone, looks: 'strong', most: Math.max(most, 220) });
   const remark = paragraph(word, 'text', { most }, alignment);
   const parts = (...pieces: Piece[]) => flow(pieces, most, [6, 0], alignment);
   switch (kind) {
     case 'label':
-      return name === '' ? remark : tagPiece(context, detail);
+      return name === '' ? remark : tagPiece(context, detail, name + joint + value, sign);
     case 'selector':
       if (name === '') return remark;
       return flow(
         [
-          isFirstOfKind && !context.isTight
-            ? padded(text(drawingWords[context.scene.language].picks, 'text'), 0, 1)
-            : nothing,
-          tagPiece(context, detail),
+          isFirstOfKind && !context.isTight ? padded(text(lead, 'text'), 0, 1) : nothing,
+          tagPiece(context, detail, name + joint + value, sign),
         ],
         most,
         [6, 0],
       );
-    case 'nodeLabel': {
-      const tag = tagPiece(context, { kind, name: withoutPrefix(value), value: '' });
-      return name === '' ? tag : parts(padded(text(name, 'text'), 0, 1), tag);
-    }
+    case 'nodeLabel':
+      return parts(
+        lead === '' ? nothing : padded(text(lead, 'text'), 0, 1),
+        tagPiece(context, detail, shortValue, sign),
+      );
     case 'taint':
-      return parts(text(name, 'text'), main(withoutPrefix(value)), context.isTight ? nothing : remark);
+      return parts(text(lead, 'text'), main(shortValue), context.isTight ? nothing : remark);
     case 'container': {
       const image = context.isTight || value === name ? nothing : code(value, 'quiet');
       return onChip(padded(stack([main(name), image, remark], 0), 7, 2), 'container', health);
     }
     case 'field':
-      return stack([main(`${name}: ${value}`), remark], 0, 0);
+      return stack([main(name + joint + value), remark], 0, 0);
     case 'file':
       return onChip(padded(parts(main(name), code(value), remark), 7, 3), 'file', health);
     case 'load': {
@@ -108,9 +105,9 @@ function detailPiece(context: Context, detail: Detail, { alignment, isFirstOfKin
       return share === undefined ? words : stack([words, gaugePiece(share, detail, words.width, most)], 2);
     }
     case 'value':
-      return stack([main(value === '' && !isMasked ? name : `${name}=${value || mask}`), remark], 0, alignment);
+      return stack([main(name + joint + value), remark], 0, alignment);
     case 'rule': {
-      const rule = parts(main(name), code(name === '' || value === '' ? value : `→ ${value}`), remark);
+      const rule = parts(main(name), code(joint.trimStart() + value), remark);
       return isWall ? onChip(padded(rule, 7, 2), 'door', health) : rule;
     }
     case 'mount':
@@ -124,10 +121,8 @@ function detailPiece(context: Context, detail: Detail, { alignment, isFirstOfKin
   }
 }
 
-function tagPiece({ scene }: Context, { health = 'unrevealed', kind, name, value }: Detail): Piece {
-  const pair = value === '' ? name : `${name}=${value}`;
+function tagPiece({ scene }: Context, { health = 'unrevealed' }: Detail, pair: string, sign: string): Piece {
   const isPicked = scene.attention.picked.includes(pair);
-  const sign = isPicked && kind === 'label' ? '✓ ' : isTrouble({ health }) ? `${glyphs[health]} ` : '';
   const label = text(sign + pair, 'code');
   // The point of the tag is on its left.
   const size = { width: label.width + 17, height: 18 };

@@ -2,6 +2,7 @@
 
 import { type ClusterScene, type Note, thingsOf } from '../../../pictures/scene/cluster-scene.ts';
 import { type Level, levelsOf } from '../../../pictures/scene/levels.ts';
+import { thingsThatSay } from '../../../pictures/scene/repeated-notes.ts';
 import type { Drawing, Size } from '../../frame/drawing.ts';
 import type { DrawingRoom } from '../room.ts';
 import type { Context } from './context.ts';
@@ -47,7 +48,7 @@ export function fitScene(
   };
   // Only the first note is worth a poorer level, and not even that one if it only says what the things show.
   const first = scene.notes.slice(0, 1);
-  const needed = first.filter(({ moment }) => moment !== 'symptom' && moment !== 'fact');
+  const needed = first.filter((note) => note.moment !== 'fact' && thingsThatSay(note, scene).length === 0);
   const notesAt = ({ isTight, level }: Choice) =>
     level.pods === 'counts' ? [needed] : [scene.notes, first, isTight ? needed : first].filter(isShorter);
   for (const choice of choices)

@@ -1,9 +1,10 @@
 /** Says which things are solid in large print. */
+
 import type { Thing } from '../../../../pictures/facts/thing.ts';
 import type { ByNodeScene } from '../../../../pictures/scene/cluster-scene.ts';
+import { emphasisOf, isSolid } from '../../../../pictures/scene/emphasis.ts';
 import type { Look } from '../../../shapes.ts';
 import { healthStyle, type Style, solidStyle } from '../../../theme.ts';
-import { emphasisOf, isSolid } from '../../parts/look.ts';
 
 export function isLit(thing: Thing, scene: ByNodeScene): boolean {
   return isSolid(thing, scene) || thing.isMissing === true;

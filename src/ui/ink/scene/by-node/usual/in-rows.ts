@@ -1,8 +1,10 @@
 /** The arrangement in one to three rows, which leave no room for frames. What does not fit is dropped whole, the least important first. */
+
 import { isTrouble, type NodeBox } from '../../../../pictures/facts/thing.ts';
 import { thingsOf } from '../../../../pictures/scene/cluster-scene.ts';
+import { emphasisOf } from '../../../../pictures/scene/emphasis.ts';
 import { total } from '../../parts/block.ts';
-import { emphasisOf, markOf, nameOf, stateOf } from '../../parts/look.ts';
+import { markOf, nameOf, stateOf } from '../../parts/look.ts';
 import { noteRows, notesInRow } from '../../parts/notes.ts';
 import {
   asManyAsFit,

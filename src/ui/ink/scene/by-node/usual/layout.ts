@@ -2,6 +2,7 @@
 
 import { isFault, type NodeBox } from '../../../../pictures/facts/thing.ts';
 import { type ByNodeScene, thingsOf } from '../../../../pictures/scene/cluster-scene.ts';
+import { emphasisOf } from '../../../../pictures/scene/emphasis.ts';
 import { levelsOf, plainLevel } from '../../../../pictures/scene/levels.ts';
 import { glyphs } from '../../../../words/health.ts';
 import type { Point } from '../../../canvas.ts';
@@ -9,7 +10,7 @@ import type { Row } from '../../../rows.ts';
 import { type Area, columnsIn, middleOf } from '../../../shapes.ts';
 import { largest, total } from '../../parts/block.ts';
 import { everFewer } from '../../parts/controls.ts';
-import { emphasisOf, stateStyles } from '../../parts/look.ts';
+import { stateStyles } from '../../parts/look.ts';
 import { noteRows, rowsForMoments } from '../../parts/notes.ts';
 import { isEmpty, type Phrase, paintPhrase, span, widthOf } from '../../parts/phrase.ts';
 import type { SceneRoom } from '../../parts/room.ts';

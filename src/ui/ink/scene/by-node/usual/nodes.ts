@@ -1,5 +1,7 @@
 /** The nodes in usual print: a frame with the name and state above, the pods inside, and the node's programs below. */
+
 import { type Detail, isTrouble, type NodeBox, type Thing } from '../../../../pictures/facts/thing.ts';
+import { emphasisOf } from '../../../../pictures/scene/emphasis.ts';
 import { type Level, plainLevel } from '../../../../pictures/scene/levels.ts';
 import { withoutPrefix } from '../../../../pictures/scene/signs.ts';
 import { shortened } from '../../../../words/shortened.ts';
@@ -7,7 +9,7 @@ import type { Area } from '../../../shapes.ts';
 import { type Block, drawFrame, largest, widthInEdge, writeInEdge } from '../../parts/block.ts';
 import { controlsOn } from '../../parts/controls.ts';
 import { detailOf } from '../../parts/details.ts';
-import { edgeOf, emphasisOf, markOf, nameOf, stateOf, stateStyles } from '../../parts/look.ts';
+import { edgeOf, markOf, nameOf, stateOf, stateStyles } from '../../parts/look.ts';
 import {
   firstThatFits,
   isEmpty,

@@ -1,12 +1,14 @@
 /** The control plane in usual print: its components as pills or boxes with the API server in the middle, or one pill while it is closed. */
+
 import { buttonOf, controlsAt } from '../../../../pictures/controls/control.ts';
 import { type Component, type Copy, isTrouble, type Thing } from '../../../../pictures/facts/thing.ts';
+import { emphasisOf } from '../../../../pictures/scene/emphasis.ts';
 import { podSigns } from '../../../../pictures/scene/signs.ts';
 import type { Point } from '../../../canvas.ts';
 import { type Area, middleOf } from '../../../shapes.ts';
 import { type Block, boxed, lines, total } from '../../parts/block.ts';
 import { controlsOn } from '../../parts/controls.ts';
-import { edgeOf, emphasisOf, markOf, nameOf, stateOf, stateStyles } from '../../parts/look.ts';
+import { edgeOf, markOf, nameOf, stateOf, stateStyles } from '../../parts/look.ts';
 import {
   firstThatFits,
   isEmpty,
