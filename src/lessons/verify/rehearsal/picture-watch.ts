@@ -2,35 +2,24 @@
 
 import { objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { KernelState, World } from '../../../sim/cluster/world.ts';
-import { similarTo } from '../../../sim/lib/schema/did-you-mean.ts';
 import type { Lesson } from '../../format/lesson/lesson.ts';
-import { CLOSE_UPS, namesMechanism, pictureAt } from '../../format/lesson/pictures.ts';
+import { namesMechanism, pictureAt } from '../../format/lesson/pictures.ts';
 import { withLabels } from '../../goals/cluster-view.ts';
-import { KNOWN_PICTURES, unknownMechanisms } from '../prove-pictures.ts';
+import type { Entry } from '../../run/picture-entry.ts';
+import { allEntriesOf, entryMeantBy, KNOWN_PICTURES, unknownMechanisms } from '../prove-pictures.ts';
 import type { Places, Warning } from './places.ts';
 import { inBoth } from './words.ts';
-
-/** The entries that need no object; docs/AUTHORING.md explains them. */
-const WORDS = [
-  ...['stage', 'path', 'machines', 'none', 'dns', 'nodes', 'volumes', 'containers', 'probes', 'resources', 'labels'],
-  'taints',
-  ...['access', 'control-plane', 'kubectl', 'api-server', 'watches', 'etcd', 'keys', 'pod-network', 'addons', 'rules'],
-  ...['revisions', 'addresses', 'security'],
-];
-/** What follows these is not the name of an object. */
-const FREE_FORMS = /^(?:\w+:\/\/|(?:access|copies|dns|env|etcd|file|release)\/)/;
 
 export class PictureWatch {
   readonly #lesson: Lesson;
   readonly #world: World;
   /** The entries that have shown nothing so far. */
-  readonly #empty: Set<string>;
+  readonly #empty: Set<Entry>;
 
   constructor(lesson: Lesson, world: World) {
-    const entries = [lesson, ...lesson.steps].flatMap(({ picture = [] }) => picture).map(withoutCause);
     this.#lesson = lesson;
     this.#world = world;
-    this.#empty = new Set(entries.filter((entry) => !namesMechanism(entry)));
+    this.#empty = new Set(allEntriesOf(lesson));
     this.look();
   }
 
@@ -45,9 +34,8 @@ export class PictureWatch {
       const exact = places.search(places.mainFile, word, entry);
       return { ...(exact.line > 0 ? exact : places.search(places.mainFile, entry)), kind: 'picture' as const };
     };
-    const known = [...WORDS, ...CLOSE_UPS.map((name) => `close-up/${name}`)];
-    const empty = [...this.#empty].map((entry) => {
-      const meant = similarTo(known.includes(`close-up/${entry}`) ? `close-up/${entry}` : entry, known);
+    const empty = [...this.#empty].map(({ text: entry }) => {
+      const meant = entryMeantBy(entry);
       const isObject = entry.includes('/') && meant === undefined;
       const message = inBoth((words) =>
         words.emptyPicture(entry, isObject ? words.noSuchObject : words.noSuchEntry(meant)),
@@ -66,16 +54,23 @@ export class PictureWatch {
   }
 }
 
-function withoutCause(entry: string): string {
-  return entry.replace(/^cause:/, '');
-}
-
-function exists(entry: string, state: KernelState): boolean {
-  if (WORDS.includes(entry) || FREE_FORMS.test(entry)) return true;
-  if (state.hosts.has(entry.replace(/^(?:machine|node|rules)\//, ''))) return true;
-  const [, namespace = 'default', pattern] = /^pods\/(?:([a-z\d-]+)\/)?(.*)$/s.exec(entry) ?? [];
-  if (pattern === undefined) return entry.includes('/') && objectNamed(state, entry) !== undefined;
-  const pods = objectsOf(state, 'pods', namespace);
-  if (pattern.includes('=')) return withLabels(pods, pattern).length > 0;
-  return pods.some(({ metadata }) => metadata.name.startsWith(pattern));
+function exists(entry: Entry, state: KernelState): boolean {
+  switch (entry.kind) {
+    case 'unknown':
+      return false;
+    case 'client':
+    case 'machine':
+    case 'node':
+      return state.hosts.has(entry.name);
+    case 'object':
+      // These three are not stored in the cluster.
+      return /^(dns|file|release)\//.test(entry.target) || objectNamed(state, entry.target) !== undefined;
+    case 'pods': {
+      const pods = objectsOf(state, 'pods', entry.namespace);
+      if (entry.pattern.includes('=')) return withLabels(pods, entry.pattern).length > 0;
+      return pods.some(({ metadata }) => metadata.name.startsWith(entry.pattern));
+    }
+    default:
+      return true;
+  }
 }

@@ -1,10 +1,12 @@
 /** The pods and the controllers' keys that stand on a chart, and their names. Without entries that name any, they are the user's own. */
+
+import type { Entry } from '../../../lessons/run/picture-entry.ts';
 import { lastChangeIn } from '../../../sim/cluster/observe/changes.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { splitPodName } from '../../words/pod-name.ts';
-import { namedHosts } from '../subject/hosts.ts';
+import { namesOfEntries, targetsOfEntries } from '../subject/entries.ts';
 import { storedPods } from '../subject/pods.ts';
 import {
   childrenOf,
@@ -34,13 +36,13 @@ const longestOwner = 12;
 const lastPods = memoizeLast<readonly Pod[]>();
 const lastKeys = memoizeLast<readonly Key[]>();
 
-export function chosenPods(world: World, entries: readonly string[]): readonly Pod[] {
+export function chosenPods(world: World, entries: readonly Entry[]): readonly Pod[] {
   const stored = storedPods(world.kernel.state);
   return lastPods([stored, ...entries], () => {
-    const hosts = namedHosts(entries);
+    const hosts = namesOfEntries(entries, 'node', 'machine');
     const isPlaced = ({ spec: { nodeName } }: Pod) => nodeName && (hosts.length === 0 || hosts.includes(nodeName));
-    const named = entries.filter((entry) => /^pods?\//.test(entry) || workloadKindOf(entry));
-    if (named.length > 0) return [...new Set(named.flatMap((entry) => podsOfEntry(world, entry)))].filter(isPlaced);
+    const named = targetsOfEntries(entries).filter((target) => /^pods?\//.test(target) || workloadKindOf(target));
+    if (named.length > 0) return [...new Set(named.flatMap((target) => podsOfEntry(world, target)))].filter(isPlaced);
     const placed = stored.filter(isPlaced);
     const own = placed.filter(({ metadata }) => !isOfSystem(metadata.namespace));
     return own.length === 0 && hosts.length > 0 ? placed : own;
@@ -48,14 +50,14 @@ export function chosenPods(world: World, entries: readonly string[]): readonly P
 }
 
 /** Each workload, and the ReplicaSets of a Deployment that have or want pods. */
-export function chosenKeys(world: World, entries: readonly string[]): readonly Key[] {
+export function chosenKeys(world: World, entries: readonly Entry[]): readonly Key[] {
   const { state } = world.kernel;
   const changes = Object.keys(shortKinds).map((kind) => lastChangeIn(state, `/registry/${kind}s`));
   return lastKeys([state, ...changes, ...entries], () => {
     const all = workloadsIn(world);
     const own = all.filter(({ metadata }) => !isOfSystem(metadata.namespace));
     const named = workloadsNamed(world, entries);
-    return (entries.some(workloadKindOf) ? named : own.length > 0 ? own : all).flatMap((workload) => {
+    return (targetsOfEntries(entries).some(workloadKindOf) ? named : own.length > 0 ? own : all).flatMap((workload) => {
       const sets = childrenOf(world, workload).filter(
         (each) => each.kind === 'ReplicaSet' && (each.spec.replicas || each.status?.replicas),
       );

@@ -1,4 +1,6 @@
 /** Finds the instances of a statechart in the cluster, and makes a token of each. */
+
+import type { Entry } from '../../../lessons/run/picture-entry.ts';
 import {
   ballotOf,
   departuresIn,
@@ -39,7 +41,7 @@ const onControlPlane = [...onEveryNode, 'etcd', 'kube-apiserver', 'kube-schedule
  * @param entries  of `picture`; they choose the pods and the workloads
  * @param cluster  the second cluster, if the program's copies there are meant
  */
-export function sourceOf(world: World, name: string, entries: readonly string[], cluster?: string): Source | undefined {
+export function sourceOf(world: World, name: string, entries: readonly Entry[], cluster?: string): Source | undefined {
   if (name === 'pod' || name === 'container') {
     const machine = machineOf(innerMachines[name]);
     const tokens = () =>
@@ -153,7 +155,7 @@ function podTokens({ kernel: { state } }: World, machine: Machine, pod: Pod): To
   });
 }
 
-function keyTokens(world: World, machine: Machine, entries: readonly string[]): Token[] {
+function keyTokens(world: World, machine: Machine, entries: readonly Entry[]): Token[] {
   const manager = actingCopy(world.kernel.state, 'kube-controller-manager');
   const copies = copiesOf(world.kernel.state, 'kube-controller-manager', undefined);
   const condition = manager?.paused ? 'frozen' : copies.length > 0 ? 'running' : 'stopped';

@@ -3,6 +3,7 @@ import { runningContainersOf } from '../../../sim/cluster/observe/close-ups/node
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import { type CheckedPod, LEVELS, type Rule, violations } from '../../../sim/k8s/api/pods/pod-security-checks.ts';
 import type { KubeObject, Pod, PodSpec, StringMap } from '../../../sim/k8s/api/types.ts';
+import { hasEntry } from '../subject/entries.ts';
 import { all } from '../subject/objects.ts';
 import type { Subject } from '../subject/subject.ts';
 import { securityWords } from './pod-security-words.ts';
@@ -56,7 +57,7 @@ export function refusedLevelOf(subject: Subject, workload: KubeObject, template:
 }
 
 function isAsked({ entries }: Subject): boolean {
-  return entries.includes('security');
+  return hasEntry(entries, 'security');
 }
 
 function isStrict({ level }: Rule): boolean {

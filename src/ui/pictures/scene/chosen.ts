@@ -1,23 +1,19 @@
 /** Chooses what a scene draws, in either arrangement. */
 
-import { fullTarget } from '../../../lessons/run/moments/target.ts';
+import { type Entry, parseEntry } from '../../../lessons/run/picture-entry.ts';
 import { usersOf } from '../facts/objects/references.ts';
 import { justDeletedPods } from '../facts/pods/deleted.ts';
 import type { DetailKind } from '../facts/thing.ts';
 import { urlOfVariable } from '../facts/traffic/callees.ts';
 import { hasName, isService, targetsOfUrl } from '../facts/traffic/routes.ts';
 import { backendsOf } from '../facts/traffic/services.ts';
-import { isOfMachines } from '../subject/entries.ts';
+import { effectsOf, hasEntry, isOfMachines, targetsOfEntries } from '../subject/entries.ts';
 import { hostsOf } from '../subject/hosts.ts';
 import { targetOf } from '../subject/objects.ts';
 import type { Subject } from '../subject/subject.ts';
 import { accessoriesIn, applicationsIn, customObjectsIn, exists, touchesSince } from '../subject/touched.ts';
 import { matchesPattern, partsOfEntry, targetsOfPods } from '../subject/workloads.ts';
 import { type Arranged, type Arrangement, isAboutPicking } from './cluster-scene.ts';
-
-/** The entries that name no object: they choose an arrangement, a component or a kind of detail. */
-const withoutObject =
-  /^(access|addons|addresses|api-server|chart|close-up|containers|control-plane|copies|etcd|keys|kubectl|machines?|nodes?|none|path|pod-network|probes|resources|revisions|rules|security|stage|taints|volumes|watches)(\/|$)/;
 
 const mostOfEntry = 24;
 /** Of the objects that the learner has touched beside a lesson's subject. */
@@ -31,7 +27,7 @@ export function chosenOf(subject: Subject): string[] {
 /** Outside a lesson, in a demo and in a project's trial, the subject is all that the user has made. */
 export function showsAllMade({ entries, focus }: Subject): boolean {
   if (!focus) return true;
-  return focus.lesson.demo ? entries.includes('stage') : entries.length === 1 && entries[0] === 'path';
+  return focus.lesson.demo ? hasEntry(entries, 'stage') : entries.length === 1 && hasEntry(entries, 'path');
 }
 
 /** The targets that the entries name, in their order. They need not exist. */
@@ -40,18 +36,28 @@ export function namedOf(subject: Subject): string[] {
   return [...new Set(entries.flatMap((entry, index) => targetsOfEntry(subject, entry, entries.slice(0, index))))];
 }
 
-function targetsOfEntry(subject: Subject, entry: string, before: readonly string[]): string[] {
-  const { world } = subject;
-  const { kind, namespace, name } = partsOfEntry(entry);
-  const isCaller = (each: string) => world.kernel.state.hosts.has(each) || each.startsWith('pod/');
-  if (entry.includes('://')) return wayOfUrl(subject, entry, before.findLast(isCaller) ?? 'laptop');
-  if (withoutObject.test(entry)) return [];
-  if (entry === 'labels') return before.map(fullTarget).some(isService) ? [] : podsNamed(subject, 'pods/default/');
-  if (kind === 'pods') return podsNamed(subject, entry);
-  if (kind === 'env') return [`deployment/default/${namespace}`, ...wayOfVariable(subject, entry)];
-  if (kind === 'dns') return [name === '' ? 'dns' : fullTarget(entry)];
-  if (kind === 'file') return /^file\/[\w./-]+$/.test(entry) ? [entry] : [];
-  return /^[\w.:@-]+$/.test(name) && /^[\w.-]+$/.test(kind + namespace) ? [fullTarget(entry)] : [];
+function targetsOfEntry(subject: Subject, entry: Entry, before: readonly Entry[]): string[] {
+  switch (entry.kind) {
+    case 'object':
+      return [entry.target];
+    case 'pods':
+      return podsNamed(subject, entry.target);
+    case 'labels':
+      return targetsOfEntries(before).some(isService) ? [] : podsNamed(subject, 'pods/default/');
+    case 'dns':
+      return ['dns'];
+    case 'url':
+      return wayOfUrl(subject, entry.url, before.flatMap((each) => callerIn(subject, each)).at(-1) ?? 'laptop');
+    case 'variable':
+      return [`deployment/default/${entry.deployment}`, ...wayOfVariable(subject, entry)];
+    default:
+      return [];
+  }
+}
+
+function callerIn({ world }: Subject, entry: Entry): string[] {
+  if (entry.kind === 'client') return world.kernel.state.hosts.has(entry.name) ? [entry.name] : [];
+  return entry.kind === 'object' && entry.target.startsWith('pod/') ? [entry.target] : [];
 }
 
 /** If there are none, the entry itself stands for the pods that are missing. */
@@ -69,13 +75,13 @@ function podsNamed(subject: Subject, entry: string): string[] {
 
 /** While the cause is secret, a backend that does not exist would give it away. */
 function wayOfUrl({ focus, world }: Subject, url: string, from: string): string[] {
-  return targetsOfUrl(world, url, from.includes('/') ? fullTarget(from) : from).filter(
+  return targetsOfUrl(world, url, from).filter(
     (target, index) => !target.startsWith('node/') && (!focus?.isSecret || index === 0 || exists(world, target)),
   );
 }
 
 /** The way to the URL in a Deployment's variable. */
-function wayOfVariable(subject: Subject, entry: string): string[] {
+function wayOfVariable(subject: Subject, entry: Entry): string[] {
   const { from = '', url = '' } = urlOfVariable(subject.world, entry) ?? {};
   return url === '' ? [] : [...(hasName(url) ? ['dns'] : []), ...wayOfUrl(subject, url, from)];
 }
@@ -99,9 +105,9 @@ export function madeOf(subject: Subject): string[] {
  */
 function touchedOf(subject: Subject): string[] {
   const { entries, focus, world } = subject;
-  if (entries.includes('stage') || focus?.beganAtUs === undefined || focus.isSecret) return [];
+  if (hasEntry(entries, 'stage') || focus?.beganAtUs === undefined || focus.isSecret) return [];
   const { earlierEntries = [], stepBeganAtUs = 0 } = focus;
-  const earlier = namedOf({ ...subject, entries: [...new Set(earlierEntries)] }).flatMap((target) =>
+  const earlier = namedOf({ ...subject, entries: [...new Set(earlierEntries)].map(parseEntry) }).flatMap((target) =>
     isService(target) ? [target, ...backendsOf(world, target)] : target,
   );
   return touchesSince(world, focus.beganAtUs)
@@ -115,35 +121,12 @@ function isThere(subject: Subject, target: string): boolean {
   return exists(subject.world, target) || justDeletedPods(subject).some((pod) => targetOf(pod) === target);
 }
 
-/** The kinds of detail that an entry or an object is about. */
-const detailsOfEntries: readonly (readonly [RegExp, ...DetailKind[]])[] = [
-  [/^labels$/, 'label', 'selector'],
-  [/^containers$/, 'container'],
-  [/^probes$/, 'probe'],
-  [/^resources$/, 'resource'],
-  [/^taints$/, 'nodeLabel', 'taint'],
-  [/^horizontalpodautoscaler\//, 'load'],
-  [/^addresses$/, 'address'],
-  [/^nodes$/, 'node'],
-  [/^(volumes$|persistentvolume(claim)?\/)/, 'file', 'mount'],
-  [/^file\//, 'field'],
-  [/^gateway\//, 'remark'],
-  [/^security$/, 'rule'],
-  [/^(dns$|env\/)/, 'rule'],
-  [/^(configmap|env|secret)\//, 'value'],
-  [/^(access(\/|$)|(clusterrole|httproute|ingress|networkpolicy|role)\/)/, 'rule'],
-  [/^networkpolicy\//, 'label'],
-  [/^(cronjob|job|release)\//, 'remark'],
-];
-
 export function chosenDetailsOf(subject: Subject): Pick<Arranged, 'askedDetails' | 'furtherDetails'> {
   const { entries, focus, world } = subject;
   const chosen = chosenOf(subject);
-  const subjects = [...entries, ...namedOf(subject), ...(showsAllMade(subject) ? chosen.slice(0, 1) : [])];
-  const askedDetails = [
-    ...new Set(
-      detailsOfEntries.flatMap(([entry, ...kinds]) => (subjects.some((each) => entry.test(each)) ? kinds : [])),
-    ),
+  const effects = effectsOf(entries, [...namedOf(subject), ...(showsAllMade(subject) ? chosen.slice(0, 1) : [])]);
+  const askedDetails: DetailKind[] = [
+    ...new Set(effects.flatMap((effect) => ('details' in effect ? effect.details : []))),
   ];
   const hasService = chosen.some(isService);
   // A lesson that teaches shows no detail that its text has not introduced.
@@ -173,6 +156,6 @@ export function chosenDetailsOf(subject: Subject): Pick<Arranged, 'askedDetails'
 /** The arrangement until the user asks for the other one. */
 export function arrangementOf({ entries, focus }: Subject): Arrangement {
   // An incident has visitors on the laptop. It always opens by owner, so that the choice tells nothing.
-  if (focus?.lesson.requests === 'laptop' || entries[0] === 'path') return 'byOwner';
-  return !focus || isOfMachines(entries) || entries.includes('nodes') ? 'byNode' : 'byOwner';
+  if (focus?.lesson.requests === 'laptop' || entries[0]?.kind === 'path') return 'byOwner';
+  return !focus || isOfMachines(entries) || hasEntry(entries, 'nodes') ? 'byNode' : 'byOwner';
 }

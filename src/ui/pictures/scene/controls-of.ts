@@ -8,7 +8,7 @@ import { switchOf } from '../controls/switches.ts';
 import { isPod } from '../facts/ages.ts';
 import type { Thing } from '../facts/thing.ts';
 import type { Subject } from '../subject/subject.ts';
-import { workloadsNamed } from '../subject/workloads.ts';
+import { workloadNamed } from '../subject/workloads.ts';
 import type { ClusterScene } from './cluster-scene.ts';
 import { drawnThingsOf } from './drawn-things.ts';
 import { buttonsOn, isListed } from './listed-controls.ts';
@@ -43,7 +43,10 @@ function controlsOfThing({ key, name, shape }: Thing, { language, world }: Subje
   const { state } = world.kernel;
   if (shape === 'node') return switchOf(state, name, language);
   if (programOf(key)?.host) return switchOf(state, key, language);
-  if (shape === 'owner') return workloadsNamed(world, [key]).flatMap((workload) => replicasOf(workload, language));
+  if (shape === 'owner') {
+    const workload = workloadNamed(world, key);
+    return workload ? replicasOf(workload, language) : [];
+  }
   const object = shape === 'pod' ? objectNamed(state, key) : undefined;
   return isPod(object) ? deletionOf(object, language) : [];
 }

@@ -1,9 +1,12 @@
 /** The scene of a mechanism: the close-up or the statechart that an entry of `picture` names. */
+
+import type { Entry } from '../../../lessons/run/picture-entry.ts';
 import type { Chart } from '../charts/chart.ts';
 import { chartMechanism } from '../charts/mechanism.ts';
 import type { CloseUp } from '../close-ups/close-up.ts';
 import { clientLogOf } from '../facts/traffic/client-log.ts';
 import type { Mechanism } from '../mechanism/mechanism.ts';
+import { namesOfEntries } from '../subject/entries.ts';
 import type { Subject } from '../subject/subject.ts';
 import { closeUps } from './close-up-of.ts';
 import type { MechanismScene } from './scene.ts';
@@ -14,10 +17,9 @@ const longestStrip = 12;
 /** A visitor that has logged nothing for this long has stopped, and its old requests say nothing about the present. */
 const silenceUs = 5_000_000;
 
-export function mechanismOf(entries: readonly string[]): Mechanism<Picture> | undefined {
-  const after = (start: string) => entries.find((entry) => entry.startsWith(start))?.slice(start.length);
-  const chart = after('chart/');
-  return chart === undefined ? closeUps.get(after('close-up/') ?? '') : chartMechanism(chart);
+export function mechanismOf(entries: readonly Entry[]): Mechanism<Picture> | undefined {
+  const [[chart], [closeUp = '']] = [namesOfEntries(entries, 'chart'), namesOfEntries(entries, 'closeUp')];
+  return chart === undefined ? closeUps.get(closeUp) : chartMechanism(chart);
 }
 
 /** @returns undefined if the entries name no mechanism, or if there is nothing for it to show */

@@ -1,5 +1,6 @@
 /** The one function from a cluster to its scene. */
 
+import { hasEntry } from '../subject/entries.ts';
 import type { Subject } from '../subject/subject.ts';
 import { withAttention } from './attention/with-attention.ts';
 import { byNodeOf } from './by-node/by-node-of.ts';
@@ -31,7 +32,7 @@ export function stageOf(subject: Subject, isWhole = false): ByNodeScene {
 
 /** Whether the step asks for the stage. */
 export function asksForStage({ entries, focus }: Subject): boolean {
-  return entries.includes('stage') && !focus?.isSecret;
+  return hasEntry(entries, 'stage') && !focus?.isSecret;
 }
 
 /** Outside a lesson the own scene is always by node, and need not be computed to know that. */
@@ -41,7 +42,7 @@ function otherSceneOf(subject: Subject): Scene {
 
 function ownSceneOf(subject: Subject): Scene {
   const { entries, focus, language } = subject;
-  if (focus && (entries.length === 0 || entries.includes('none'))) return emptyScene(language);
+  if (focus && (entries.length === 0 || hasEntry(entries, 'none'))) return emptyScene(language);
   const mechanism = mechanismSceneOf(subject);
   if (mechanism) return mechanism;
   const byOwner = arrangementOf(subject) === 'byOwner' ? byOwnerOf(subject) : undefined;

@@ -3,6 +3,7 @@
  * A film then rests on its last hop until the mechanism has news, and ← opens the last replay again. A touch without a replay gets a motion.
  */
 
+import { parseEntry } from '../../../lessons/run/picture-entry.ts';
 import { oneSlice } from '../../../shell/laptop/gateway/run-in-slices.ts';
 import { runAllSteps } from '../../../sim/cluster/world.ts';
 import type { Language } from '../../../sim/lib/language.ts';
@@ -313,7 +314,7 @@ export class SlowlyPlayer {
   #playOf(request: ReplayRequest): Play {
     const source = this.#source;
     const shown = source.subject(request.language());
-    const subject = { ...shown, entries: request.entries ?? shown.entries };
+    const subject = { ...shown, entries: request.entries?.map(parseEntry) ?? shown.entries };
     const search = request.isOfStep
       ? filmOfLast(subject, source.typed())
       : findReplay(subject, source.typed(), source.isSecret());

@@ -1,6 +1,7 @@
 /** The scene of `slowly`: the nodes at the moment of a hop, with its sentence at the thing that acts. */
 
 import { spelledOut } from '../../../lessons/run/moments/target.ts';
+import { parseEntry } from '../../../lessons/run/picture-entry.ts';
 import { byNodeOf } from '../scene/by-node/by-node-of.ts';
 import type { ByNodeScene } from '../scene/cluster-scene.ts';
 import { placeFor } from '../scene/moments/places.ts';
@@ -14,7 +15,8 @@ export function sceneAtHop(subject: Omit<Subject, 'entries'>, story: Story, inde
   const hop = story.hops[index];
   const actors = hop ? actorsOf(hop, story.change) : [];
   const hosts = actors.flatMap((actor) => /^([^/]+)(?:\/(?:kubelet|containerd))?$/.exec(actor)?.[1] ?? []);
-  const scene = byNodeOf({ ...subject, entries: ['machines', ...hosts.slice(0, 1).map((host) => `machine/${host}`)] });
+  const entries = ['machines', ...hosts.slice(0, 1).map((host) => `machine/${host}`)].map(parseEntry);
+  const scene = byNodeOf({ ...subject, entries });
   const targets = [...actors, ...hosts.map((host) => spelledOut(`node/${host}`))];
   const places = targets.flatMap((target) => placeFor(scene, target, subject.world)?.key ?? []);
   // Of several actors, one that is drawn comes before one for which its machine stands.

@@ -1,6 +1,7 @@
 /** The input of every picture: a world, and what to show of it. */
 
 import type { CloseUpPart } from '../../../lessons/format/lesson/pictures.ts';
+import type { Entry } from '../../../lessons/run/picture-entry.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { entriesOf } from './entries.ts';
@@ -13,8 +14,8 @@ export interface Subject {
   readonly language: Language;
   /** Undefined outside a lesson. */
   readonly focus: Focus | undefined;
-  /** The entries of `picture` that may be shown now, without `cause:`. If there are none, the subject is what the user has made. */
-  readonly entries: readonly string[];
+  /** The entries of `picture` that may be shown now. If there are none, the subject is what the user has made. */
+  readonly entries: readonly Entry[];
   /** The last one at the moment of `world`. */
   readonly lastCommand?: LastCommand | undefined;
 }

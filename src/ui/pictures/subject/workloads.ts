@@ -1,6 +1,7 @@
 /** Finds the workloads and the pods that an entry of `picture` names. */
 
 import { fullTarget } from '../../../lessons/run/moments/target.ts';
+import type { Entry } from '../../../lessons/run/picture-entry.ts';
 import { objectNamed, partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
 import { storedObject } from '../../../sim/cluster/observe/revisions.ts';
 import type { World } from '../../../sim/cluster/world.ts';
@@ -15,6 +16,7 @@ import type {
   ReplicaSet,
   StatefulSet,
 } from '../../../sim/k8s/api/types.ts';
+import { targetsOfEntries } from './entries.ts';
 import { MomentMemo } from './moment-memo.ts';
 import { all, named, targetOf } from './objects.ts';
 
@@ -44,8 +46,8 @@ export function workloadNamed(world: World, entry: string): WorkloadObject | und
 }
 
 /** @returns the workloads that the entries name, in their order */
-export function workloadsNamed(world: World, entries: readonly string[]): WorkloadObject[] {
-  return entries.flatMap((entry) => workloadNamed(world, entry) ?? []);
+export function workloadsNamed(world: World, entries: readonly Entry[]): WorkloadObject[] {
+  return targetsOfEntries(entries).flatMap((target) => workloadNamed(world, target) ?? []);
 }
 
 export function templateOf(workload: WorkloadObject): Deployment['spec']['template'] {

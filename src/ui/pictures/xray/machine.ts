@@ -1,5 +1,6 @@
 /** Reads a component's statechart from its XState machine, its memory and its last transitions. */
 
+import { parseEntry } from '../../../lessons/run/picture-entry.ts';
 import { chartsOfPod, processOf } from '../../../sim/cluster/observe/processes.ts';
 import { recentTransitions } from '../../../sim/cluster/observe/transitions.ts';
 import type { Host, Process, World } from '../../../sim/cluster/world.ts';
@@ -58,7 +59,7 @@ export function machineTabOf(world: World, host: Host, program: string, isSecret
   const process = processOf(state, `${host.name}/${program}`);
   const inner = host.cluster === undefined ? (innerCharts[program] ?? []) : [];
   const charts = [...inner, program].flatMap((name) => {
-    const source = sourceOf(world, name, [`node/${host.name}`], host.cluster);
+    const source = sourceOf(world, name, [parseEntry(`node/${host.name}`)], host.cluster);
     if (!source) return [];
     const tokens = source.tokens().filter((token) => !isSecret || token.host === host.name);
     if (source.isInner && tokens.length === 0) return [];

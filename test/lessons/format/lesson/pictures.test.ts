@@ -12,6 +12,12 @@ test('unknown pictures and a replay without a mechanism fail', () => {
   const failed = (picture: string[]) => provePictures({ ...lesson, picture }, world).map(({ name }) => name);
   expect(failed(['close-up/etcd', 'chart/kubelet', 'chart/pod'])).toEqual([]);
   expect(failed(['close-up/nope', 'chart/x'])).toEqual(['picture close-up/nope', 'picture chart/x']);
+  expect(failed(['chart/pod', 'laptop', 'node-1', 'rules/node-1', 'cause:secret/key'])).toEqual([]);
+  expect(failed(['chart/pod', 'lables', 'probes/web', 'service/'])).toEqual([
+    'picture lables',
+    'picture probes/web',
+    'picture service/',
+  ]);
   expect(failed(['machines'])).toEqual(['step write: slowly', 'step elect: slowly']);
 });
 

@@ -1,5 +1,6 @@
 /** The instances that stand on a chart, and the controls of a chart and of a cluster's scene. */
 import { expect, test } from 'vitest';
+import { parseEntry } from '../../../../src/lessons/run/picture-entry.ts';
 import { processOf } from '../../../../src/sim/cluster/observe/processes.ts';
 import type { World } from '../../../../src/sim/cluster/world.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
@@ -42,13 +43,13 @@ test.each<[string, string[], { world: World }, string[]]>([
   ['reconcile', [], changed, ['deploy/web running done', 'deploy/without-rep… running done', 'rs/web-* running done']],
   ['reconcile', ['chart/reconcile', 'deployment/web'], broken, ['deploy/web frozen done', 'rs/web-* frozen done']],
 ])('the chart `%s` with the entries %j has its instances (%#)', (name, entries, { world }, expected) => {
-  const tokens = sourceOf(world, name, entries)!.tokens();
+  const tokens = sourceOf(world, name, entries.map(parseEntry))!.tokens();
   expect(tokens.map((token) => general([token.name, token.condition, ...token.path].join(' '))).sort()).toEqual(expected);
 });
 
 test("a container that is still on its way comes first, and a machine without the user's pods shows the others", () => {
   const names = (name: string, entry: string) =>
-    sourceOf(changed.world, name, [entry])!
+    sourceOf(changed.world, name, [parseEntry(entry)])!
       .tokens()
       .map((token) => token.name);
   expect(names('container', 'pod/pair')).toEqual(['pair/two', 'pair/one']);
@@ -75,7 +76,7 @@ test('a copy has its recent states, and in a pod the name of that pod', () => {
 });
 
 const subjectOf = (world: World, ...entries: string[]) =>
-  ({ world, entries, language: 'en', focus: undefined }) as const;
+  ({ world, entries: entries.map(parseEntry), language: 'en', focus: undefined }) as const;
 const places = (controls: readonly PictureControl[] = []) => controls.map(({ at }) => general(at));
 const web = ['deployment/default/web', 'pod/default/web-*'];
 

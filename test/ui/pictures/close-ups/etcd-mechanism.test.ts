@@ -1,5 +1,6 @@
 /** The pictures that read the disks of etcd's members, and so need a simulated cluster. */
 import { beforeAll, expect, test } from 'vitest';
+import { parseEntry } from '../../../../src/lessons/run/picture-entry.ts';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../../src/sim/cluster/world.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { apiServerMechanism } from '../../../../src/ui/pictures/close-ups/api-server/mechanism.ts';
@@ -23,7 +24,7 @@ beforeAll(async () => {
 const subjectOf = (entries: string[], beganAtUs = 0, shown = world): Subject => ({
   world: shown,
   language: 'en',
-  entries,
+  entries: entries.map(parseEntry),
   focus: { beganAtUs } as never,
 });
 const controlsOf = (subject: Subject) =>

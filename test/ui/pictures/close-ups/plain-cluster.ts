@@ -1,4 +1,6 @@
 /** A plain world with what only the close-ups read, and steps that arrange it. */
+
+import { parseEntry } from '../../../../src/lessons/run/picture-entry.ts';
 import type { KubeObject, Pod } from '../../../../src/sim/k8s/api/types.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { CONTAINERD_DISK } from '../../../../src/sim/linux/containerd/containerd-state.ts';
@@ -45,7 +47,12 @@ export function plainCluster() {
     },
     /** Logs an input of the user. */
     input: (input: object, seconds = state.now / SECOND) => plain.log(input, '', { at: seconds * SECOND }),
-    subject: (...entries: string[]): Subject => ({ world, language: 'en', focus: undefined, entries }),
+    subject: (...entries: string[]): Subject => ({
+      world,
+      language: 'en',
+      focus: undefined,
+      entries: entries.map(parseEntry),
+    }),
   };
 }
 

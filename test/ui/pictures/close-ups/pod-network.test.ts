@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { parseEntry } from '../../../../src/lessons/run/picture-entry.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { choose } from '../../../../src/ui/pictures/close-ups/pod-network/choice.ts';
 import { crossingOf } from '../../../../src/ui/pictures/close-ups/pod-network/crossing.ts';
@@ -541,7 +542,7 @@ test("the calls that have set up a lesson are not the user's", () => {
     (seconds) =>
       podNetworkMechanism.pictureOf({
         ...subject,
-        entries: [...PAIR, `${seconds}`],
+        entries: [...PAIR, `${seconds}`].map(parseEntry),
         focus: { beganAtUs: seconds * SECOND } as never,
       })?.headline.text,
   );

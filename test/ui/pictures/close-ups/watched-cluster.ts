@@ -1,6 +1,7 @@
 /** A cluster with a shell, and one mechanism that is watched in it. */
 
 import { expect } from 'vitest';
+import { parseEntry } from '../../../../src/lessons/run/picture-entry.ts';
 import { createGateway } from '../../../../src/shell/laptop/gateway/gateway.ts';
 import { createShell } from '../../../../src/shell/laptop/prompt/shell.ts';
 import { createWorld, NAMED_CLUSTERS, runAllSteps, type World } from '../../../../src/sim/cluster/world.ts';
@@ -31,7 +32,7 @@ export function watch<Picture extends Chart | CloseUp>(
 ) {
   const shell = createShell(createGateway(world));
   const typed: Typed[] = [];
-  const subject = (language: Language) => ({ world, language, focus: undefined, entries });
+  const subject = (language: Language) => ({ world, language, focus: undefined, entries: entries.map(parseEntry) });
   const picture = (language: Language = 'en') => mechanism.pictureOf(subject(language)) as Picture;
   return {
     world,

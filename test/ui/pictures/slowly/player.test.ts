@@ -1,5 +1,6 @@
 /** How a replay is found, and how it is played. */
 import { describe, expect, test } from 'vitest';
+import { parseEntry } from '../../../../src/lessons/run/picture-entry.ts';
 import { runAllSteps } from '../../../../src/sim/cluster/world.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
 import { type Change, changesIn } from '../../../../src/ui/pictures/mechanism/change.ts';
@@ -27,7 +28,7 @@ const { cluster, world } = await after([SCALE, READ]);
 const typed = cluster.history.commands;
 const scaling = typed.slice(0, 1);
 const subjectWith = (entries: readonly string[], focus?: object) =>
-  ({ world, language: 'en', entries, focus }) as never;
+  ({ world, language: 'en', entries: entries.map(parseEntry), focus }) as never;
 const film = runAllSteps(filmOfLast(subjectWith(CHART), scaling))!;
 const hops = film.hops.length;
 
@@ -114,7 +115,7 @@ function playerOf(commands = scaling, own = world) {
   const calls: string[] = [];
   const source = {
     commands,
-    subject: () => ({ world: own, language: 'en', entries: CHART, focus: undefined }) as const,
+    subject: () => ({ world: own, language: 'en', entries: CHART.map(parseEntry), focus: undefined }) as const,
     scene: () => 'before' as never,
     controls: () => ['controls before'] as never,
     speed: () => 1,

@@ -5,6 +5,7 @@ import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/obje
 import { deletionOf as podDeletionOf, replicasOf } from '../../controls/objects.ts';
 import { copySwitchesOf } from '../../controls/switches.ts';
 import type { Mechanism } from '../../mechanism/mechanism.ts';
+import { hasEntry, targetsOfEntries } from '../../subject/entries.ts';
 import { laterPartsOf, type Subject } from '../../subject/subject.ts';
 import { workloadNamed } from '../../subject/workloads.ts';
 import { correctionCloseUp, workloadCloseUp } from './controller.ts';
@@ -23,7 +24,7 @@ export const controllerMechanism: Mechanism<ControllerCloseUp> = {
     const { state, words, id, namespace } = choiceOf(subject);
     if (namespace) return namespaceCloseUp(deletionOf(state, namespace), words);
     const situation = situationOf(state, id ?? touchedLast(state));
-    const isSlide = subject.entries.includes('stage');
+    const isSlide = hasEntry(subject.entries, 'stage');
     return (isSlide ? correctionCloseUp(situation, words) : undefined) ?? workloadCloseUp(situation, words);
   },
   narrate(subject, change) {
@@ -49,11 +50,9 @@ export const controllerMechanism: Mechanism<ControllerCloseUp> = {
 
 function choiceOf({ entries, language, world }: Subject) {
   const { state } = world.kernel;
-  const ids = entries.flatMap((entry) => {
-    const [kind, { namespace, name }] = [workloadKindIn(entry), partsOfTarget(entry)];
-    return kind && name ? `${kind.toLowerCase()}/${namespace}/${name}` : [];
-  });
+  const targets = targetsOfEntries(entries);
+  const ids = targets.filter(workloadKindIn);
   const id = ids.find((each) => objectNamed(state, each)) ?? ids[0];
-  const namespace = id ? undefined : entries.map(partsOfTarget).find(({ kind }) => kind === 'namespace')?.name;
+  const namespace = id ? undefined : targets.map(partsOfTarget).find(({ kind }) => kind === 'namespace')?.name;
   return { state, words: controllerWords[language], id, namespace };
 }

@@ -3,6 +3,7 @@ import { lastWatchedRevision, userWritesIn } from '../../../../sim/cluster/obser
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { PictureControl } from '../../controls/control.ts';
 import type { Mechanism } from '../../mechanism/mechanism.ts';
+import { hasEntry, namesOfEntries } from '../../subject/entries.ts';
 import { hostsOf } from '../../subject/hosts.ts';
 import { laterPartsOf, type Subject } from '../../subject/subject.ts';
 import { etcdControls } from './controls.ts';
@@ -23,12 +24,12 @@ export const etcdMechanism: Mechanism<EtcdCloseUp> = {
     const { read, draw, words } = viewerOf(subject);
     const cluster = read();
     const picture = draw(cluster);
-    if (!cluster || !subject.entries.includes('revisions')) return picture;
+    if (!cluster || !hasEntry(subject.entries, 'revisions')) return picture;
     const watched = lastWatchedRevision(subject.world.inputs, subject.focus?.beganAtUs ?? 0);
     return aboutRevisions(picture, cluster, watched, words);
   },
   narrate: (subject, change) => createNarrator(viewerOf(subject), change),
-  controlsOf: (subject) => (subject.entries.includes('revisions') ? [] : controlsOfEtcd(subject)),
+  controlsOf: (subject) => (hasEntry(subject.entries, 'revisions') ? [] : controlsOfEtcd(subject)),
 };
 
 /** The statechart of etcd has the same controls. */
@@ -44,7 +45,7 @@ function viewerOf(subject: Subject): Viewer {
   const { world, language, entries, focus } = subject;
   const { state } = world.kernel;
   const words = etcdWords[language];
-  const named = entries.flatMap((entry) => /^machine\/(.+)/.exec(entry)?.[1] ?? []);
+  const named = namesOfEntries(entries, 'machine');
   const hosts = named.length > 0 ? named : lastControlPlane([world.spec], () => hostsOf(world, 'controlPlane'));
   const writes = () => userWritesIn(world.inputs, writesShown).filter(({ atUs }) => atUs >= (focus?.beganAtUs ?? 0));
   return {

@@ -7,7 +7,8 @@ import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import { text } from '../../../../sim/lib/fields.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import { hostsOf as hostsOfInput } from '../../mechanism/change.ts';
-import { hostsOf, namedHosts } from '../../subject/hosts.ts';
+import { namesOfEntries, targetsOfEntries } from '../../subject/entries.ts';
+import { hostsOf } from '../../subject/hosts.ts';
 import { byAge, storedPods } from '../../subject/pods.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { isOfSystem, podsOfEntry } from '../../subject/workloads.ts';
@@ -27,7 +28,7 @@ const lastChoice = memoizeLast<Choice>();
 
 /** The nodes that the entries name, or else all, workers first. */
 export function candidateHosts({ entries, world }: Subject): string[] {
-  const asked = namedHosts(entries);
+  const asked = namesOfEntries(entries, 'node', 'machine');
   return asked.length > 0 ? asked : [...hostsOf(world, 'worker'), ...hostsOf(world, 'controlPlane')];
 }
 
@@ -44,7 +45,9 @@ function choose(subject: Subject, stored: readonly Pod[]): Choice {
   const { entries, world } = subject;
   const hosts = candidateHosts(subject);
   const isPlaced = ({ spec }: Pod) => hosts.includes(spec.nodeName ?? '');
-  const named = entries.flatMap((entry) => podsOfEntry(world, entry)).filter(isPlaced);
+  const named = targetsOfEntries(entries)
+    .flatMap((target) => podsOfEntry(world, target))
+    .filter(isPlaced);
   const pods = named.length > 0 ? named : stored.filter(isPlaced);
   const own = named.length > 0 ? named : pods.filter(({ metadata }) => !isOfSystem(metadata.namespace));
   const down = hosts.filter((host) => outagesOn(world.kernel.state, host).some((outage) => outage !== 'api'));

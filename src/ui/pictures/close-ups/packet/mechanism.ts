@@ -1,8 +1,7 @@
-import { fullTarget } from '../../../../lessons/run/moments/target.ts';
-import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import { type Input, isChange, type World } from '../../../../sim/cluster/world.ts';
 import { text } from '../../../../sim/lib/fields.ts';
 import type { Mechanism } from '../../mechanism/mechanism.ts';
+import { namesOfEntries, targetsOfEntries } from '../../subject/entries.ts';
 import { standInOn, statusOfProgram } from '../../subject/programs.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { choose, type PacketWish } from './choice.ts';
@@ -48,14 +47,13 @@ function wishOf(
   { entries, focus, world }: Subject,
   inputs: World['inputs'] = world.inputs.slice(-inputsSearched),
 ): PacketWish {
-  const named = (kind: string) => entries.map(fullTarget).find((target) => target.startsWith(`${kind}/`));
-  const node = named('node') ?? named('machine');
+  const named = (kind: string) => targetsOfEntries(entries).find((target) => target.startsWith(`${kind}/`));
   const last = inputs.findLast(({ input }) => hostTouchedBy(input) !== '');
   const ping = inputs.findLast(({ input }) => isChange(input) || text(input, 'protocol') === 'icmp');
   return {
     service: named('service')?.slice('service/'.length),
-    host: node && partsOfTarget(node).name,
-    caller: named('pod') ?? entries.find((entry) => entry === 'laptop'),
+    host: namesOfEntries(entries, 'node')[0] ?? namesOfEntries(entries, 'machine')[0],
+    caller: named('pod') ?? namesOfEntries(entries, 'client').find((name) => name === 'laptop'),
     // A replay's world stands before its command, which may be from an earlier step.
     sinceUs: Math.min(world.now, focus?.stepBeganAtUs ?? 0),
     touched: last && { host: hostTouchedBy(last.input), atUs: last.at },

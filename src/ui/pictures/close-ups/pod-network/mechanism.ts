@@ -1,10 +1,9 @@
-import { namesMechanism } from '../../../../lessons/format/lesson/pictures.ts';
-import { fullTarget } from '../../../../lessons/run/moments/target.ts';
-import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
+import type { Entry } from '../../../../lessons/run/picture-entry.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { Mechanism } from '../../mechanism/mechanism.ts';
+import { targetsOfEntries } from '../../subject/entries.ts';
 import { selectionOf } from '../../subject/services.ts';
 import { laterPartsOf, type Subject } from '../../subject/subject.ts';
 import { podsOfEntry } from '../../subject/workloads.ts';
@@ -59,11 +58,10 @@ function crossingNow(subject: Subject): Crossing | undefined {
 
 /** The first pod or `laptop` calls the next pod or the Service. A workload or a node stands for one of its pods. */
 function wishOf({ entries, focus, world }: Subject): Wish {
-  const named = entries.filter((entry) => entry === 'laptop' || (entry.includes('/') && !namesMechanism(entry)));
-  const service = named.map(fullTarget).find((target) => target.startsWith('service/'));
-  const [caller, target] = named
-    .filter((entry) => fullTarget(entry) !== service)
-    .map((entry) => endNamed(world, entry));
+  const service = targetsOfEntries(entries).find((target) => target.startsWith('service/'));
+  const [caller, target] = entries
+    .filter((entry) => !('target' in entry && entry.target === service))
+    .flatMap((entry) => endsNamed(world, entry));
   const selected = service && selectionOf(world, service);
   return {
     caller,
@@ -74,11 +72,11 @@ function wishOf({ entries, focus, world }: Subject): Wish {
   };
 }
 
-function endNamed(world: World, entry: string): Pod | string | undefined {
-  if (entry === 'laptop') return entry;
-  return /^(node|machine)\//.test(entry)
-    ? callerOn(world.kernel.state, partsOfTarget(entry).name)
-    : podOf(world, entry);
+/** An end that does not exist keeps its place in the order. */
+function endsNamed(world: World, entry: Entry): (Pod | string | undefined)[] {
+  if (entry.kind === 'client') return entry.name === 'laptop' ? [entry.name] : [];
+  if (entry.kind === 'node' || entry.kind === 'machine') return [callerOn(world.kernel.state, entry.name)];
+  return 'target' in entry ? [podOf(world, entry.target)] : [];
 }
 
 function podOf(world: World, entry: string): Pod | undefined {

@@ -5,9 +5,10 @@ import type { KernelState } from '../../../../sim/cluster/world.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import { shortPodName } from '../../../words/pod-name.ts';
+import { targetsOfEntries } from '../../subject/entries.ts';
 import { keyOf, storedPods } from '../../subject/pods.ts';
 import type { Subject } from '../../subject/subject.ts';
-import { isOfSystem, podsOfEntry, workloadNamed } from '../../subject/workloads.ts';
+import { isOfSystem, podsOfEntry, workloadsNamed } from '../../subject/workloads.ts';
 
 const longestName = 20;
 const lastNamed = memoizeLast<readonly Pod[]>();
@@ -44,9 +45,9 @@ export function shortName({ metadata }: Pod): string {
 /** The pods that a lesson's `picture` names; undefined if it names neither a pod nor a workload that exists. */
 export function namedPods({ entries, world }: Subject): readonly Pod[] | undefined {
   const pods = lastNamed([storedPods(world.kernel.state), ...entries], () =>
-    entries.flatMap((entry) => podsOfEntry(world, entry)),
+    targetsOfEntries(entries).flatMap((target) => podsOfEntry(world, target)),
   );
-  return pods.length > 0 || entries.some((entry) => workloadNamed(world, entry)) ? pods : undefined;
+  return pods.length > 0 || workloadsNamed(world, entries).length > 0 ? pods : undefined;
 }
 
 /** A pod that preempts, or else the pod that was created or bound last. A replica that waits stands for its workload. */

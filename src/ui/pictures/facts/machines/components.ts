@@ -4,6 +4,7 @@ import { etcdDiskOf, etcdServersOf } from '../../../../sim/cluster/observe/etcd.
 import { processesRunning } from '../../../../sim/cluster/observe/processes.ts';
 import type { Process } from '../../../../sim/cluster/world.ts';
 import { isPart } from '../../../cluster/cluster-map.ts';
+import { hasEntry, namesOfEntries } from '../../subject/entries.ts';
 import { hostsOf } from '../../subject/hosts.ts';
 import {
   broken,
@@ -16,7 +17,7 @@ import {
   warning,
   working,
 } from '../thing.ts';
-import { type Machines, namesIn, partsOf } from './context.ts';
+import { type Machines, partsOf } from './context.ts';
 import { componentThing, type PlacedState, partThingOf, programThingOf, stateOfPart } from './parts.ts';
 
 export function apiServerOf(machines: Machines): Component {
@@ -42,7 +43,7 @@ export function watcherOf(machines: Machines, program: string, name: string): Co
   }
   const component = componentOf(machines, program, name);
   const runs = !isSecret && (component.health === 'good' || component.health === 'working');
-  const lacksWatch = runs && entries.includes('watches') && !hasWatch(world.kernel.state, program);
+  const lacksWatch = runs && hasEntry(entries, 'watches') && !hasWatch(world.kernel.state, program);
   return lacksWatch ? { ...component, ...warning(words.noWatch) } : component;
 }
 
@@ -50,7 +51,7 @@ export function watcherOf(machines: Machines, program: string, name: string): Co
 export function etcdOf(machines: Machines): Component {
   const { isSecret, words } = machines;
   if (isSecret) return { ...componentOf(machines, 'etcd', 'etcd'), ...stateOfMirrors(machines) };
-  const [unit] = namesIn(machines, 'etcd');
+  const [unit] = namesOfEntries(machines.entries, 'etcdUnit');
   const { alarm, hasLeader, isRunning, members } = membersOf(machines, unit);
   if (unit && members.length === 0)
     return { ...componentThing('etcd', 'etcd', emptyPlace(words.notStarted)), copies: [] };
@@ -68,7 +69,7 @@ export function etcdOf(machines: Machines): Component {
 
 /** What `kubectl get pods` says about etcd's static pods, if etcd is the subject. */
 function stateOfMirrors({ entries, view, words }: Machines): PlacedState | undefined {
-  if (!entries.includes('etcd') && !entries.includes('copies/etcd')) return undefined;
+  if (!hasEntry(entries, 'etcd') && !namesOfEntries(entries, 'copies').includes('etcd')) return undefined;
   const pod = view.pods.find((each) => isPart(each) && each.name.startsWith('etcd') && each.health !== 'good');
   return pod && warning(words.on(pod.state === 'Running' ? words.notReady : pod.state, pod.node));
 }

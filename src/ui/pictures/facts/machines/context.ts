@@ -37,11 +37,6 @@ export function partsOf({ view }: Machines, program: string): PartView[] {
   return view.nodes.flatMap(({ parts }) => parts.filter(({ name }) => name === program));
 }
 
-/** The names in the entries `KIND/NAME` of these kinds. */
-export function namesIn({ entries }: Subject, ...kinds: readonly string[]): string[] {
-  return entries.flatMap((entry) => (kinds.includes(entry.split('/')[0] ?? '') ? entry.split('/').slice(1, 2) : []));
-}
-
 /** The goals whose own request has failed when it was last sent. */
 export function failedRequests({ focus }: Subject): Predicate[] {
   return Object.entries(focus?.lesson.goals ?? {}).flatMap(([id, { predicate }]) =>

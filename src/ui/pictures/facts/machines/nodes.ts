@@ -6,6 +6,7 @@ import type { Node } from '../../../../sim/k8s/api/types.ts';
 import { nodeHealth } from '../../../cluster/cluster-view.ts';
 import type { NodeView } from '../../../cluster/parts-view.ts';
 import { allocatableOf, requestedBy } from '../../close-ups/scheduler/loads.ts';
+import { hasEntry, namesOfEntries } from '../../subject/entries.ts';
 import { all, named, textAt } from '../../subject/objects.ts';
 import { remark } from '../remark.ts';
 import {
@@ -21,7 +22,7 @@ import {
   warning,
   working,
 } from '../thing.ts';
-import { failedRequests, keyOfNode, type Machines, namesIn } from './context.ts';
+import { failedRequests, keyOfNode, type Machines } from './context.ts';
 import { awaitsJoin, type PlacedState, partThingOf, stateOfPart } from './parts.ts';
 import { placementOfNode } from './placement.ts';
 
@@ -65,7 +66,7 @@ export function nodeBoxOf(machines: Machines, view: NodeView, pods: Pods): NodeB
   const node = named(all(world, 'Node'), view.name);
   const isDark = view.health === 'off' && !isSecret;
   const shown = view.parts.filter(({ name }) => /^(kubelet|kube-proxy|containerd)$/.test(name) && !isDark);
-  const isNamed = (name: string) => namesIn(machines, 'copies').includes(name);
+  const isNamed = (name: string) => namesOfEntries(machines.entries, 'copies').includes(name);
   const parts = shown.flatMap((part) => {
     const thing = partThingOf(machines, part);
     // Without a Node, nothing starts a kube-proxy.
@@ -86,7 +87,7 @@ function remarksOf(machines: Machines, view: NodeView, node: Node | undefined): 
     (goal) => goal.kind === 'answers' && goal.path.includes(`/nodes/${view.name}/`),
   );
   const versionOf = (each: Node | undefined) => textAt(each, 'status.nodeInfo.kubeletVersion');
-  const version = namesIn(machines, 'node', 'machine').includes(view.name) ? versionOf(node) : '';
+  const version = namesOfEntries(entries, 'node', 'machine').includes(view.name) ? versionOf(node) : '';
   const isOtherVersion = version !== '' && all(world, 'Node').some((other) => versionOf(other) !== version);
   const told = [
     ...(isUnreachable ? [broken(`kubectl logs ${words.fails}`)] : []),
@@ -98,7 +99,7 @@ function remarksOf(machines: Machines, view: NodeView, node: Node | undefined): 
   );
   return [
     ...pressures.map(({ type }) => warning(type)),
-    ...(entries.includes('pod-network') ? podNetworkOf(machines, view.name) : []),
+    ...(hasEntry(entries, 'pod-network') ? podNetworkOf(machines, view.name) : []),
     ...told,
   ];
 }
@@ -127,7 +128,7 @@ export function hasOwnScheduler({ focus }: Pick<Machines, 'focus'>): boolean {
 /** What a scheduler counts: the requests of the pods of all namespaces, against the node's size. Beside it is what these pods use, which it ignores. */
 function loadsOf(machines: Machines, node: Node | undefined): Detail[] {
   const { entries, isSecret, words, world } = machines;
-  const isAsked = entries.includes('resources') && !isSecret;
+  const isAsked = hasEntry(entries, 'resources') && !isSecret;
   if (!node || !(isAsked || hasOwnScheduler(machines))) return [];
   const pods = all(world, 'Pod').filter(({ spec }) => spec.nodeName === node.metadata.name);
   const usage = isAsked ? usageOf(world.kernel.state, pods) : undefined;

@@ -1,10 +1,10 @@
 /** What decides where a pod may run: the taints and labels of a node, and the tolerations and `nodeSelector` of a workload. */
 
-import { fullTarget } from '../../../../lessons/run/moments/target.ts';
 import type { Node, Taint, Toleration } from '../../../../sim/k8s/api/types.ts';
 import { neutraliseLine } from '../../../words/line.ts';
+import { hasEntry } from '../../subject/entries.ts';
 import type { Subject } from '../../subject/subject.ts';
-import { templateOf, type WorkloadObject, workloadNamed } from '../../subject/workloads.ts';
+import { templateOf, type WorkloadObject, workloadsNamed } from '../../subject/workloads.ts';
 import type { Detail, DetailKind } from '../thing.ts';
 import { machineWordsIn } from './words.ts';
 
@@ -12,13 +12,13 @@ const mostOfSort = 3;
 
 /** A plain `kubectl get` prints no taint, so they are left out while the cause is secret. */
 export function showsPlacement({ entries, focus }: Subject): boolean {
-  return entries.includes('taints') && !focus?.isSecret;
+  return hasEntry(entries, 'taints') && !focus?.isSecret;
 }
 
 /** Of its many labels, a node shows those whose keys the subject's workloads select by. */
 export function placementOfNode(subject: Subject, node: Node | undefined): Detail[] {
   if (!node || !showsPlacement(subject)) return [];
-  const workloads = subject.entries.flatMap((entry) => workloadNamed(subject.world, fullTarget(entry)) ?? []);
+  const workloads = workloadsNamed(subject.world, subject.entries);
   const keys = workloads.flatMap((workload) => Object.keys(templateOf(workload).spec.nodeSelector ?? {}));
   const labels = Object.entries(node.metadata.labels ?? {}).filter(([key]) => keys.includes(key));
   return [

@@ -84,10 +84,9 @@ function questionsOf({ entries, focus }: Subject): Question[] {
     predicate.kind === 'canI' ? predicate : [],
   );
   return [...new Set(entries)].flatMap((entry): Question[] => {
-    const [kind, account, verb, resource] = entry.split('/');
-    const as = `system:serviceaccount:default:${account}`;
-    if (kind !== 'access') return [];
-    return verb && resource ? [{ as, verb, resource, namespace: 'default', allowed: true }] : ofGoals;
+    if (entry.kind !== 'permission') return entry.kind === 'access' ? ofGoals : [];
+    const { account, resource, verb } = entry;
+    return [{ as: `system:serviceaccount:default:${account}`, verb, resource, namespace: 'default', allowed: true }];
   });
 }
 

@@ -3,6 +3,7 @@ import type { Described } from '../../../../lessons/goals/manifest-file.ts';
 import { differencesOf } from '../../../../lessons/run/moments/differences.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { baseName } from '../../../../sim/lib/paths.ts';
+import { targetsOfEntries } from '../../subject/entries.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { type Detail, emptyPlace, type Thing, warning } from '../thing.ts';
 import { builtFolderAt } from './built-folder.ts';
@@ -34,7 +35,7 @@ export function kustomizationThingOf(subject: Subject, target: string): Thing {
   const isOverlay = built.bases.length > 0;
   const originals = built.bases.flatMap((base) => describedIn(world, builtFolderAt(world, base).manifests ?? ''));
   // Nobody is meant to apply a base by itself.
-  const isOnlyBase = !worst.exists && entries.some((entry) => isBaseOf(world, target, entry));
+  const isOnlyBase = !worst.exists && targetsOfEntries(entries).some((other) => isBaseOf(world, target, other));
   return {
     ...names,
     kind: isOverlay ? 'overlay' : '',

@@ -1,11 +1,10 @@
-/** Which objects an object names in its fields. */
-import { fullTarget } from '../../../../lessons/run/moments/target.ts';
 import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { findKind } from '../../../../sim/k8s/api/kinds.ts';
 import { claimNamesOf } from '../../../../sim/k8s/api/pods/pod-claims.ts';
 import type { KubeObject, Pod } from '../../../../sim/k8s/api/types.ts';
 import { isRecord } from '../../../../sim/lib/is-record.ts';
+import { causesOf, hasEntry } from '../../subject/entries.ts';
 import { all, targetOf, textAt, valuesAt } from '../../subject/objects.ts';
 import { storedPods } from '../../subject/pods.ts';
 import type { Subject } from '../../subject/subject.ts';
@@ -162,15 +161,13 @@ export function usesOf({ entries, focus, world }: Subject, target: string): Reco
   const isClaim = (each: string) => each.startsWith('persistentvolumeclaim/');
   return {
     settings: focus?.isSecret ? [] : used.filter(isSetting),
-    claims: focus?.isSecret && !entries.includes('volumes') ? [] : used.filter(isClaim),
+    claims: focus?.isSecret && !hasEntry(entries, 'volumes') ? [] : used.filter(isClaim),
   };
 }
 
 /** An object and what it refers to, such as a claim and its volume. While the cause is secret, the chain ends before a missing or withheld object. */
 export function chainOf({ focus, world }: Subject, target: string): string[] {
-  const withheld = (focus?.lesson.picture ?? [])
-    .flatMap((entry) => /^cause:(.*)/.exec(entry)?.[1] ?? [])
-    .map(fullTarget);
+  const withheld = causesOf(focus);
   const isHidden = (next: string) =>
     focus?.isSecret && (withheld.includes(next) || !objectNamed(world.kernel.state, next));
   const chain = [target];

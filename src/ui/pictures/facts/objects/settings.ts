@@ -82,9 +82,8 @@ export function valueDetailsOf(subject: Subject, pod: Pod): Detail[] {
 /** The entry `env/board/MENU_URL` asks for a variable that is written in the pod itself. */
 function askedVariablesOf({ entries, world }: Subject, { metadata, spec }: Pod): Detail[] {
   return entries.flatMap((entry): Detail[] => {
-    const [kind, workload, name] = entry.split('/');
-    if (kind !== 'env' || !metadata.name.startsWith(`${workload}-`)) return [];
-    const variable = spec.containers.flatMap(({ env = [] }) => env).find((each) => each.name === name);
+    if (entry.kind !== 'variable' || !metadata.name.startsWith(`${entry.deployment}-`)) return [];
+    const variable = spec.containers.flatMap(({ env = [] }) => env).find(({ name }) => name === entry.name);
     return variable?.value === undefined
       ? []
       : [{ kind: 'value', name: variable.name, value: publicExcerptOf(world, variable.value) }];

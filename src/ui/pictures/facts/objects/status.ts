@@ -1,10 +1,9 @@
-/** The state of an object of any kind, in the words of `kubectl get`, and that of an object that does not exist. */
-import { fullTarget } from '../../../../lessons/run/moments/target.ts';
 import { definitionCalled } from '../../../../sim/cluster/observe/objects.ts';
 import { storedObject } from '../../../../sim/cluster/observe/revisions.ts';
 import { wallMs } from '../../../../sim/cluster/world.ts';
 import { findKind } from '../../../../sim/k8s/api/kinds.ts';
 import type { KubeObject } from '../../../../sim/k8s/api/types.ts';
+import { causesOf } from '../../subject/entries.ts';
 import { targetOf, textAt, valuesAt } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { isRecent, secondsSince } from '../ages.ts';
@@ -37,9 +36,7 @@ export function absenceOf(subject: Subject, target: string): State & { readonly 
   if (!focus && usersOf(world, target).length === 0) return emptyPlace(isDeleted ? words.deleted : words.missing);
   const goals = Object.keys(focus?.lesson.goals ?? {});
   const isSolved = goals.length > 0 && goals.every((id) => focus?.goals[id]?.since !== undefined);
-  const isCause = focus?.lesson.picture.some(
-    (entry) => entry.startsWith('cause:') && fullTarget(entry.slice(6)) === target,
-  );
+  const isCause = causesOf(focus).includes(target);
   return isSolved || isCause ? emptyPlace(words.missing) : { ...broken(words.missing), isMissing: true };
 }
 

@@ -6,6 +6,7 @@ import type { World } from '../../../../sim/cluster/world.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import { SECOND } from '../../../../sim/lib/units.ts';
+import { hasEntry } from '../../subject/entries.ts';
 import { keyOf } from '../../subject/pods.ts';
 import { commandOfStep, type Subject } from '../../subject/subject.ts';
 import { isPod } from '../ages.ts';
@@ -39,7 +40,7 @@ export function justDeletedPods(subject: Subject): Pod[] {
   if (focus?.isSecret) return [];
   const { state } = world.kernel;
   const seconds = (world.now - (focus?.beganAtUs ?? 0)) / SECOND;
-  const forFiles = entries.includes('volumes') ? lostSeconds : 0;
+  const forFiles = hasEntry(entries, 'volumes') ? lostSeconds : 0;
   const changed = focus?.lesson.mode === 'learn' ? commandOfStep(subject)?.changed : undefined;
   return lastGone([state, state.steps, state.now, seconds, forFiles, changed, changed?.size], () =>
     deletionsWithin(world, seconds)

@@ -1,5 +1,6 @@
 /** What is inside a pod: its containers, labels, probes and resources. */
 
+import type { Entry } from '../../../../lessons/run/picture-entry.ts';
 import { runningContainersOf } from '../../../../sim/cluster/observe/close-ups/node-pods.ts';
 import { usageOf } from '../../../../sim/cluster/observe/pod-contents.ts';
 import { podQuantities } from '../../../../sim/k8s/api/pods/pod-resources.ts';
@@ -8,6 +9,7 @@ import type { Container, ContainerStatus, Pod, PodSpec } from '../../../../sim/k
 import { podView } from '../../../cluster/cluster-view.ts';
 import type { Health } from '../../../words/health.ts';
 import { neutraliseLine } from '../../../words/line.ts';
+import { hasEntry } from '../../subject/entries.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { secondsSince } from '../ages.ts';
 import { loadOfPod } from '../objects/autoscaler.ts';
@@ -69,8 +71,14 @@ function plain(kind: DetailKind, value: string): Detail {
 }
 
 /** Says that there are none, if the entry asks for them. */
-function orNone({ entries }: Subject, entry: string, kind: DetailKind, details: Detail[], word: string): Detail[] {
-  const isAsked = details.length === 0 && entries.includes(entry);
+function orNone(
+  { entries }: Subject,
+  entry: Entry['kind'],
+  kind: DetailKind,
+  details: Detail[],
+  word: string,
+): Detail[] {
+  const isAsked = details.length === 0 && hasEntry(entries, entry);
   return isAsked ? [{ kind, name: '', value: '', word }] : details.slice(0, mostOfKind);
 }
 
@@ -121,7 +129,7 @@ function resourcesOf(subject: Subject, pod: Pod): Detail[] {
     return value === '' ? [] : [{ kind: 'resource', name, value }];
   };
   const requested = row('requests', requests['cpu'], requests['memory']);
-  if (requested.length === 0 && !subject.entries.includes('resources')) return [];
+  if (requested.length === 0 && !hasEntry(subject.entries, 'resources')) return [];
   const use = memoryUseOf(subject, pod, limits['memory']);
   return [
     ...orNone(subject, 'resources', 'resource', requested, words.noRequests),

@@ -1,5 +1,6 @@
 /** Who is meant to call whom. It follows from settings, and from real requests. */
 
+import type { Entry } from '../../../../lessons/run/picture-entry.ts';
 import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
 import type { Way } from '../../../../sim/cluster/observe/requests/ways.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
@@ -51,11 +52,11 @@ export function calleesOf(world: World, target: string): string[] {
 }
 
 /** The URL in the variable that an entry `env/DEPLOYMENT/NAME` names, with the target of that Deployment. */
-export function urlOfVariable(world: World, entry: string): Readonly<Record<'from' | 'url', string>> | undefined {
-  const [kind, name, variable] = entry.split('/');
-  const workload = kind === 'env' ? workloadNamed(world, `deployment/${name}`) : undefined;
+export function urlOfVariable(world: World, entry: Entry): Readonly<Record<'from' | 'url', string>> | undefined {
+  if (entry.kind !== 'variable') return undefined;
+  const workload = workloadNamed(world, `deployment/${entry.deployment}`);
   const found = valuesAt(workload && templateOf(workload), 'spec.containers.env').find(
-    (each) => textAt(each, 'name') === variable,
+    (each) => textAt(each, 'name') === entry.name,
   );
   return workload && found ? { from: targetOf(workload), url: textAt(found, 'value') } : undefined;
 }

@@ -7,6 +7,7 @@ import type { World } from '../../../../sim/cluster/world.ts';
 import type { KubeObject, Service } from '../../../../sim/k8s/api/types.ts';
 import { joinHostPort } from '../../../../sim/lib/address.ts';
 import { neutraliseLine } from '../../../words/line.ts';
+import { hasEntry } from '../../subject/entries.ts';
 import { targetOf, textAt, textsAt, valuesAt } from '../../subject/objects.ts';
 import { serviceNamed } from '../../subject/services.ts';
 import type { Subject } from '../../subject/subject.ts';
@@ -84,7 +85,7 @@ function stateOfService({ entries, language, world }: Subject, service: Service,
   const count = endpointsOf(world, `service/${namespace}/${name}`).filter(({ isReady }) => isReady).length;
   const node = caller?.node ?? '';
   // With the entry `rules`, kube-proxy is drawn and says it.
-  if (rules === 'stale' && !entries.includes('rules')) return broken(words.on(words.oldRules, node));
+  if (rules === 'stale' && !hasEntry(entries, 'rules')) return broken(words.on(words.oldRules, node));
   if (count === 0) {
     // The pods say why they are not Ready.
     const isExplained = podsPickedBy(world, service).length > 0;

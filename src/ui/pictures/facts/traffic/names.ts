@@ -7,6 +7,7 @@ import type { World } from '../../../../sim/cluster/world.ts';
 import { CLOUD_FILE, readCloud } from '../../../../sim/k8s/api/protocols/cloud.ts';
 import { hostsEntry } from '../../../../sim/lib/network/resolver.ts';
 import { neutraliseLine } from '../../../words/line.ts';
+import { targetsOfEntries } from '../../subject/entries.ts';
 import { serviceNamed } from '../../subject/services.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { podsOfEntry } from '../../subject/workloads.ts';
@@ -61,7 +62,7 @@ export function publicAddressesOf({ kernel: { state } }: World, name: string): r
 
 /** The Services whose names matter in this scene, each with the name by which it is called. */
 export function namesIn({ entries, world }: Subject, callers: readonly Caller[]): ReadonlyMap<string, string> {
-  const services = [...callers.flatMap(({ way }) => way), ...entries.map(fullTarget)].filter(isService);
+  const services = [...callers.flatMap(({ way }) => way), ...targetsOfEntries(entries)].filter(isService);
   const names = new Map<string, string>();
   for (const service of services) {
     const { namespace, name } = partsOfTarget(service);

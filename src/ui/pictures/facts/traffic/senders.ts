@@ -1,11 +1,13 @@
 /** Who sends requests in a scene, and along which way: those that a lesson names, and whoever really does. */
 
 import { fullTarget } from '../../../../lessons/run/moments/target.ts';
+import { type Entry, parseEntry } from '../../../../lessons/run/picture-entry.ts';
 import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import type { Way } from '../../../../sim/cluster/observe/requests/ways.ts';
 import { isCommand } from '../../../../sim/cluster/observe/requests/ways.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { SECOND } from '../../../../sim/lib/units.ts';
+import { hasEntry, targetsOfEntries } from '../../subject/entries.ts';
 import { all, targetOf } from '../../subject/objects.ts';
 import { serviceNamed } from '../../subject/services.ts';
 import type { Subject } from '../../subject/subject.ts';
@@ -37,7 +39,8 @@ export interface Sender {
 type Named = Pick<Sender, 'from' | 'url' | 'way' | 'workload'> & { readonly listed: readonly string[] };
 
 const mostSenders = 3;
-const called = /^(dns|gateway|httproute|ing|ingress|netpol|networkpolicy|rules|service|svc)(\/|$)|:\/\//;
+/** The objects that a client calls, or that stand on its way. */
+const called = /^(dns|gateway|httproute|ingress|networkpolicy|service)\//;
 
 /** The most important first. */
 export function sendersOf(subject: Subject): Sender[] {
@@ -60,16 +63,18 @@ export function sendersOf(subject: Subject): Sender[] {
 function namedSenders(subject: Subject): Named[] {
   const { entries, world } = subject;
   // After `machines`, pods are named for their places.
-  if (entries[0] === 'machines') return [];
-  const starts = entries.flatMap((_, index) => (isSenderAt(subject, index) ? index : []));
-  return starts.map((start, at) => {
-    const [first = '', ...rest] = entries.slice(start, starts[at + 1]);
-    const from = first.includes('/') ? fullTarget(first) : first;
+  if (entries[0]?.kind === 'machines') return [];
+  const starts = entries.flatMap((_, index) => {
+    const from = senderAt(subject, index);
+    return from === undefined ? [] : { from, index };
+  });
+  return starts.map(({ from, index }, at) => {
+    const rest = entries.slice(index + 1, starts[at + 1]?.index);
     const listed = rest.flatMap((entry) => targetsOfEntry(subject, entry, from));
     const end = listed.findIndex((target) => !isName(target) && !isRoute(target) && !target.startsWith('gateway/'));
     const way = withServiceOfGoal(subject, from, end < 0 ? listed : listed.slice(0, end + 1));
     const behind = listed.filter(isService).flatMap((service) => backendsOf(world, service));
-    return { from, url: rest.find((entry) => entry.includes('://')), way, listed: [...listed, ...way, ...behind] };
+    return { from, url: rest.find((entry) => entry.kind === 'url')?.url, way, listed: [...listed, ...way, ...behind] };
   });
 }
 
@@ -99,29 +104,33 @@ export function isFrom(goal: { readonly from: string }, from: string): boolean {
   return [goal.from, fullTarget(goal.from)].includes(from);
 }
 
-function isSenderAt({ entries, focus, world }: Subject, index: number): boolean {
-  const [entry = '', next = ''] = entries.slice(index);
+/** @returns the machine or the pod that the entry at this index names, if it is a client */
+function senderAt({ entries, focus, world }: Subject, index: number): string | undefined {
+  const [entry, next] = entries.slice(index);
+  if (entry?.kind === 'client') return world.kernel.state.hosts.has(entry.name) ? entry.name : undefined;
+  if (entry?.kind !== 'object' || !entry.target.startsWith('pod/') || !next) return undefined;
   const goals = Object.values(focus?.lesson.goals ?? {});
-  const sendsForGoal = goals.some(({ predicate }) => 'from' in predicate && predicate.from === entry);
-  const isCalling = called.test(next) || (sendsForGoal && isWorkloadOrPod(next));
-  return world.kernel.state.hosts.has(entry) || (entry.startsWith('pod/') && isCalling);
+  const sendsForGoal = goals.some(({ predicate }) => 'from' in predicate && isFrom(predicate, entry.target));
+  const isCalling =
+    next.kind === 'object'
+      ? called.test(next.target) || (sendsForGoal && isWorkloadOrPod(next.target))
+      : hasEntry([next], 'dns', 'rules', 'url');
+  return isCalling ? entry.target : undefined;
 }
 
-function isWorkloadOrPod(entry: string): boolean {
-  return entry.startsWith('pod/') || workloadKindOf(entry) !== undefined;
+function isWorkloadOrPod(target: string): boolean {
+  return target.startsWith('pod/') || workloadKindOf(target) !== undefined;
 }
 
 /** While the cause is secret, a backend that does not exist would give it away. */
-function targetsOfEntry({ focus, world }: Subject, entry: string, from: string): string[] {
-  if (entry.includes('://'))
-    return targetsOfUrl(world, entry, from).filter(
+function targetsOfEntry({ focus, world }: Subject, entry: Entry, from: string): string[] {
+  if (entry.kind === 'url')
+    return targetsOfUrl(world, entry.url, from).filter(
       (target, index) => !focus?.isSecret || index === 0 || objectNamed(world.kernel.state, target),
     );
-  if (entry === 'dns') return [entry];
-  const target = fullTarget(entry);
-  return entry.includes('/') && (/^(dns|gateway|httproute|ingress|service)\//.test(target) || isWorkloadOrPod(entry))
-    ? [target]
-    : [];
+  if (entry.kind !== 'object') return entry.kind === 'dns' ? ['dns'] : [];
+  const { target } = entry;
+  return /^(dns|gateway|httproute|ingress|service)\//.test(target) || isWorkloadOrPod(target) ? [target] : [];
 }
 
 /** Of several listed Services, its way leads to the one that it has called last in this step. Of several routes, it passes the one that served it last. */
@@ -150,13 +159,13 @@ function loggingSender(subject: Subject, from: string): Sender {
   const requests = recentWays(world).filter((way) => senderOf(way) === from && !isCommand(way.from));
   const named = namedSenders(subject).find((sender) => sender.from === from);
   if (named && named.way.length > 0) return { from, url: named.url, way: named.way, requests };
-  const serviceIn = (some: readonly string[]) => some.map(fullTarget).find(isService);
+  const serviceIn = (some: readonly Entry[]) => targetsOfEntries(some).find(isService);
   const [real] = samplesOf(requests)
     .map((way) => targetsOfWay(world, way))
     .filter((targets) => targets.some(isService))
     .slice(-1);
   // Its Service may be deleted, and still keeps its place.
-  const service = serviceIn(entries) ?? (real ? undefined : serviceIn(focus?.firstPicture ?? []));
+  const service = serviceIn(entries) ?? (real ? undefined : serviceIn(focus?.firstPicture?.map(parseEntry) ?? []));
   return { from, way: service === undefined ? (real ?? []) : [service], requests };
 }
 
@@ -214,13 +223,13 @@ function isShown({ entries, focus, world }: Subject, way: Way): boolean {
   if (!/^(httproute|ingress|pod|service)\//.test(callee) || isOfSystem(partsOfTarget(callee).namespace)) return false;
   // A name with a typo is no subject, but a Service that was deleted under its callers is one.
   if (isCommand(way.from) && !objectNamed(world.kernel.state, callee)) return false;
-  if (!focus || focus.lesson.demo || entries.includes('stage')) return true;
+  if (!focus || focus.lesson.demo || hasEntry(entries, 'stage')) return true;
   // A client that belongs to the lesson appears when its text introduces it.
   const [pod] = isCommand(way.from) ? [] : podsOfEntry(world, senderOf(way));
   const ageUs = secondsSince(world, pod?.metadata.creationTimestamp) * SECOND;
   if (world.now - ageUs + SECOND < (focus.beganAtUs ?? 0)) return false;
-  const subjects = entries.flatMap((entry) =>
-    entry.startsWith('pods/') ? podsOfEntry(world, entry).map((pod) => boxOfPod(world, pod)) : fullTarget(entry),
+  const subjects = targetsOfEntries(entries).flatMap((target) =>
+    target.startsWith('pods/') ? podsOfEntry(world, target).map((pod) => boxOfPod(world, pod)) : target,
   );
   return touchedBy(world, way).some((target) => subjects.includes(target));
 }

@@ -1,11 +1,11 @@
 /** The NetworkPolicies that pick the pods of a workload, as one wall. Their rules are its doors. */
 
-import { fullTarget } from '../../../../lessons/run/moments/target.ts';
 import { hasRulesOfPolicy } from '../../../../sim/cluster/observe/network.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { directionsOf } from '../../../../sim/k8s/api/kinds/network/networkpolicies.ts';
 import { formatSelector, matchesSelector, selectorOf } from '../../../../sim/k8s/api/selector.ts';
 import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from '../../../../sim/k8s/api/types.ts';
+import { targetsOfEntries } from '../../subject/entries.ts';
 import { all, idOf, targetOf } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { partsOfEntry, podsOfEntry, templateOf, workloadNamed } from '../../subject/workloads.ts';
@@ -20,7 +20,7 @@ const mostDoors = 6;
  * @param target  a workload or a pod
  */
 export function wallOf({ entries, focus, language, world }: Subject, target: string): Thing | undefined {
-  const named = entries.map(fullTarget);
+  const named = targetsOfEntries(entries);
   const isNamed = (policy: NetworkPolicy) => named.includes(targetOf(policy));
   const candidates = all(world, 'NetworkPolicy', partsOfEntry(target).namespace).filter(
     (policy) => !focus?.isSecret || isNamed(policy),

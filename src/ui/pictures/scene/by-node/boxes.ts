@@ -2,12 +2,13 @@
 
 import { clusterNodes } from '../../../cluster/cluster-map.ts';
 import type { NodeView } from '../../../cluster/parts-view.ts';
-import { type Machines, namesIn } from '../../facts/machines/context.ts';
+import type { Machines } from '../../facts/machines/context.ts';
 import { OTHER_NODES } from '../../facts/machines/network.ts';
 import { hasOwnScheduler, machineThingOf, nodeBoxOf } from '../../facts/machines/nodes.ts';
 import { showsPlacement } from '../../facts/machines/placement.ts';
 import { podsOf } from '../../facts/pods/pod-of.ts';
 import { isFault, isTrouble, type NodeBox, type Pod, type Thing, unrevealed, warning } from '../../facts/thing.ts';
+import { hasEntry, namesOfEntries } from '../../subject/entries.ts';
 import { all } from '../../subject/objects.ts';
 
 interface Machine {
@@ -35,7 +36,7 @@ export function boxesOf(machines: Machines, pods: readonly Pod[]): { nodes: Node
       : shown.toSorted((a, b) => urgencyOf(machines, b) - urgencyOf(machines, a)).slice(0, boxesOfLargeCluster);
   const others = shown.filter((machine) => !boxed.includes(machine));
   // If the symptom is that the API fails, the one machine that is not Ready would give the cause away.
-  const hidesPlanes = machines.isSecret && !machines.entries.some((entry) => /^nodes?(\/|$)/.test(entry));
+  const hidesPlanes = machines.isSecret && !hasEntry(machines.entries, 'node', 'nodes');
   return {
     nodes: [
       ...shown
@@ -59,7 +60,7 @@ function machinesIn(machines: Machines, pods: readonly Pod[]): Machine[] {
     thing: machineThingOf(machines, view, nodes.get(view.name)),
     pods: byNode.get(view.name) ?? [],
     // `machine/cp-1` means its components, which have places of their own.
-    isNamed: namesIn(machines, 'node', ...(view.role === 'worker' ? ['machine'] : [])).includes(view.name),
+    isNamed: namesOfEntries(machines.entries, 'node', view.role === 'worker' ? 'machine' : 'node').includes(view.name),
   }));
 }
 
@@ -67,7 +68,8 @@ function machinesIn(machines: Machines, pods: readonly Pod[]): Machine[] {
 function needsBox(machines: Machines, { isNamed, pods, thing, view }: Machine): boolean {
   const { entries, isBeingBuilt, isSecret } = machines;
   const isSubject = isNamed || showsPlacement(machines);
-  const isLost = !isBeingBuilt && entries.includes('nodes') && !entries.includes('stage') && thing.health === 'broken';
+  const isLost =
+    !isBeingBuilt && hasEntry(entries, 'nodes') && !hasEntry(entries, 'stage') && thing.health === 'broken';
   const hasStopped = !isSecret && view.parts.some((part) => /^(kubelet|containerd)$/.test(part.name) && isFault(part));
   const hasPods = pods.some(({ lifecycle }) => lifecycle !== 'gone') || (pods.length > 0 && thing.isMissing === true);
   return isSubject || hasPods || isLost || hasStopped || view.state.endsWith('SchedulingDisabled');

@@ -14,6 +14,7 @@ import { type ControlPlane, type DetailKind, isFault, type NodeBox } from '../..
 import { callersOf } from '../../facts/traffic/callers.ts';
 import { entranceThingOf } from '../../facts/traffic/entrances.ts';
 import { trafficOf } from '../../facts/traffic/traffic-of.ts';
+import { effectsOf, hasEntry } from '../../subject/entries.ts';
 import { serviceNamed } from '../../subject/services.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { isOfSystem } from '../../subject/workloads.ts';
@@ -23,8 +24,6 @@ import { senderKey, sentFromVisitors } from '../drawn-twice.ts';
 import { boxesOf } from './boxes.ts';
 import { contentsOf } from './contents.ts';
 
-const ofComponents =
-  /^(addons|api-server|chart|close-up|control-plane|copies|etcd|keys|kubectl|machines?|node|pod-network|rules|stage|watches)(\/|$)/;
 const mostVisitors = 2;
 
 export function byNodeOf(subject: Subject): ByNodeScene {
@@ -37,7 +36,7 @@ export function byNodeOf(subject: Subject): ByNodeScene {
   const traffic = trafficOf(subject, callers, contents.entrances.flat());
   const alive = contents.pods.filter((pod) => !isOver(pod));
   // Finished pods matter only on the stage, or while no others exist.
-  const listed = alive.length > 0 && !entries.includes('stage') ? alive : contents.pods;
+  const listed = alive.length > 0 && !hasEntry(entries, 'stage') ? alive : contents.pods;
   const own = podThingsOf(subject, listed, 3);
   // A component's pod that is deleted or outlives its object is no pod of the user's.
   const unlisted = unlistedPodsOf(subject).filter(
@@ -64,9 +63,7 @@ export function byNodeOf(subject: Subject): ByNodeScene {
     waiting: podsOf(pods.filter(({ lifecycle, node }) => node === '' && lifecycle !== 'gone')),
     missingCount: contents.workloads.reduce((sum, workload) => sum + lackingPodsOf(subject, workload), 0),
   };
-  const hasDns =
-    entries.some((entry) => entry === 'stage' || entry === 'dns') &&
-    serviceNamed(world, 'service/kube-system/kube-dns');
+  const hasDns = hasEntry(entries, 'stage', 'dns') && serviceNamed(world, 'service/kube-system/kube-dns');
   const network = networkLinksOf(machines, nodes);
   const { askedDetails, furtherDetails } = chosenDetailsOf(subject);
   const asked = new Set<DetailKind>([
@@ -79,7 +76,7 @@ export function byNodeOf(subject: Subject): ByNodeScene {
     language,
     visitors,
     entrances: contents.entrances.map((way) => way.map((target) => entranceThingOf(subject, target, callers))),
-    proxy: entries.includes('rules') ? traffic.proxy : undefined,
+    proxy: hasEntry(entries, 'rules') ? traffic.proxy : undefined,
     dns: hasDns ? entranceThingOf(subject, 'dns', callers) : undefined,
     nodes,
     plane,
@@ -110,7 +107,7 @@ function showsComponents({ entries, focus }: Machines, plane: ControlPlane, node
   return (
     !focus ||
     (focus.programs?.length ?? 0) > 0 ||
-    entries.some((entry) => ofComponents.test(entry)) ||
+    effectsOf(entries).some((effect) => 'opensPlane' in effect) ||
     parts.flat().some(isFault)
   );
 }

@@ -1,6 +1,6 @@
 /** Sorts the chosen objects into what stands on the nodes, above them and beside them. */
 
-import { fullTarget } from '../../../../lessons/run/moments/target.ts';
+import { parseEntry } from '../../../../lessons/run/picture-entry.ts';
 import type { Pod as ApiPod, ReplicaSet } from '../../../../sim/k8s/api/types.ts';
 import { isPart } from '../../../cluster/cluster-map.ts';
 import { placementOfWorkload } from '../../facts/machines/placement.ts';
@@ -14,6 +14,7 @@ import { calleesOf } from '../../facts/traffic/callees.ts';
 import type { Caller } from '../../facts/traffic/callers.ts';
 import { isRoute, isService } from '../../facts/traffic/routes.ts';
 import { backendsOf } from '../../facts/traffic/services.ts';
+import { hasEntry, targetsOfEntries } from '../../subject/entries.ts';
 import { all, targetOf } from '../../subject/objects.ts';
 import { byAge } from '../../subject/pods.ts';
 import type { Subject } from '../../subject/subject.ts';
@@ -48,8 +49,8 @@ export function contentsOf(subject: Subject, callers: readonly Caller[]): Conten
   const behind = chosen.filter(isService).flatMap((service) => backendsOf(world, service, focus?.isSecret));
   const ofChosen = [...new Set([...chosen, ...behind])];
   const named = ofChosen.flatMap((target) => workloadNamed(world, target) ?? []);
-  const addons = entries.includes('addons') ? addonsIn(subject) : [];
-  const isStage = entries.includes('stage');
+  const addons = hasEntry(entries, 'addons') ? addonsIn(subject) : [];
+  const isStage = hasEntry(entries, 'stage');
   const pods = [
     ...ofChosen.flatMap((target) => podsOfEntry(world, target)),
     ...(isStage ? [] : addons.flatMap((addon) => podsOfWorkload(world, addon))),
@@ -95,8 +96,8 @@ function entrancesOf(
   const routes = chosen
     .filter(isRoute)
     .map((route) => [route, ...(focus?.isSecret ? [] : calleesOf(world, route).slice(0, 1))]);
-  const ofStage = entries.includes('stage')
-    ? [...(focus?.firstPicture ?? []).map(fullTarget).filter(isService), ...newestService(world)]
+  const ofStage = hasEntry(entries, 'stage')
+    ? [...targetsOfEntries(focus?.firstPicture?.map(parseEntry) ?? []).filter(isService), ...newestService(world)]
     : [];
   const own = [...called, ...routes, ...chosen.filter(isService).map((service) => [service])].filter(
     ({ length }) => length > 0,
@@ -115,7 +116,7 @@ function newestService(world: Subject['world']): string[] {
 
 /** A workload brings its claims for the entry `volumes`. */
 function objectsOf(subject: Subject, chosen: readonly string[]): string[] {
-  const claims = subject.entries.includes('volumes') ? chosen.flatMap((target) => usesOf(subject, target).claims) : [];
+  const claims = hasEntry(subject.entries, 'volumes') ? chosen.flatMap((target) => usesOf(subject, target).claims) : [];
   const targets = [
     ...chosen.filter((target) => !hasOwnPlace(target) || isAwaitedPod(subject, target)),
     ...claims.flatMap((claim) => chainOf(subject, claim)),

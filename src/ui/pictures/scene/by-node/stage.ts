@@ -1,33 +1,31 @@
 /** The stage of a talk: the arrangement by node, in which only the subject and the trouble are solid. */
 
-import { fullTarget, spelledOut } from '../../../../lessons/run/moments/target.ts';
+import { spelledOut } from '../../../../lessons/run/moments/target.ts';
+import type { Entry } from '../../../../lessons/run/picture-entry.ts';
 import { partOfProgram } from '../../../cluster/stand-ins.ts';
 import type { ReplayedHop } from '../../../cluster/time/traffic-view.ts';
 import { keyOfNode } from '../../facts/machines/context.ts';
 import { isFault, isTrouble, type Thing } from '../../facts/thing.ts';
 import { backendsOf } from '../../facts/traffic/services.ts';
+import { namesOfEntries } from '../../subject/entries.ts';
 import { targetOf } from '../../subject/objects.ts';
 import { commandOfStep, type Subject } from '../../subject/subject.ts';
 import { podsOfEntry } from '../../subject/workloads.ts';
 import { closeUpOf } from '../close-up-of.ts';
 import { type ByNodeScene, thingsOf } from '../cluster-scene.ts';
 
-/** The entries that stand for others. */
-const meanings: Readonly<Record<string, readonly string[]>> = {
-  stage: [],
-  'api-server': ['kube-apiserver'],
-  'control-plane': ['kubectl', 'kube-apiserver', 'etcd'],
-  watches: ['kube-apiserver', 'kube-scheduler', 'kube-controller-manager'],
-  'close-up/api-server': ['kube-apiserver'],
-  'close-up/controller': ['kube-controller-manager'],
-  'close-up/packet': ['kube-proxy'],
-  'close-up/scheduler': ['kube-scheduler'],
-};
+/** The programs that the close-ups show, where they have other names. */
+const programsOfCloseUps = new Map([
+  ['api-server', 'kube-apiserver'],
+  ['controller', 'kube-controller-manager'],
+  ['packet', 'kube-proxy'],
+  ['scheduler', 'kube-scheduler'],
+]);
 
 /** Adds the step's close-up, and names the solid things. A demo without further entries is about the speaker's own objects. */
 export function onStage(scene: ByNodeScene, subject: Subject): ByNodeScene {
   const { entries, focus } = subject;
-  const name = entries.find((entry) => entry.startsWith('close-up/'))?.slice('close-up/'.length);
+  const [name] = namesOfEntries(entries, 'closeUp');
   const hasChanged = (commandOfStep(subject)?.changed.size ?? 0) > 0;
   const attention = hasChanged ? ({ ...scene.attention, followsChange: true } as const) : scene.attention;
   const staged = { ...scene, attention, closeUp: name === undefined ? undefined : closeUpOf(name, subject) };
@@ -84,17 +82,40 @@ function withSolid(scene: ByNodeScene, named: readonly string[]): ByNodeScene {
 }
 
 /** @returns the keys of things, or the name of a program for its copies on all nodes */
-function keysOf(entry: string, scene: ByNodeScene, { world }: Subject): readonly string[] {
-  const [kind, name] = entry.split('/');
-  const meaning = meanings[entry];
-  if (meaning) return meaning;
-  if (entry === 'addons') return ['dns', ...scene.objects.map(({ key }) => key)];
-  if (entry === 'rules') return scene.proxy ? [scene.proxy.key] : [];
-  if (entry === 'nodes' || entry === 'pod-network') return scene.nodes.map(({ key }) => key);
-  if (name === undefined) return [entry];
-  if (kind === 'copies' || kind === 'close-up') return [name];
-  if (kind === 'machine') return thingsOf(scene).flatMap(({ key }) => (key.startsWith(`${name}/`) ? key : []));
-  const target = fullTarget(entry);
-  const owners = target.startsWith('service/') ? backendsOf(world, target) : [entry];
-  return [target, ...owners.flatMap((owner) => podsOfEntry(world, owner)).map(targetOf)];
+function keysOf(entry: Entry, scene: ByNodeScene, { world }: Subject): readonly string[] {
+  switch (entry.kind) {
+    case 'stage':
+      return [];
+    case 'api-server':
+      return ['kube-apiserver'];
+    case 'control-plane':
+      return ['kubectl', 'kube-apiserver', 'etcd'];
+    case 'watches':
+      return ['kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
+    case 'addons':
+      return ['dns', ...scene.objects.map(({ key }) => key)];
+    case 'rules':
+      return scene.proxy ? [scene.proxy.key] : [];
+    case 'nodes':
+    case 'pod-network':
+      return scene.nodes.map(({ key }) => key);
+    case 'closeUp':
+      return [programsOfCloseUps.get(entry.name) ?? entry.name];
+    case 'client':
+    case 'copies':
+      return [entry.name];
+    case 'node':
+      return [keyOfNode(entry.name)];
+    case 'machine':
+      return thingsOf(scene).flatMap(({ key }) => (key.startsWith(`${entry.name}/`) ? key : []));
+    case 'object':
+    case 'pods': {
+      const { target } = entry;
+      const owners = target.startsWith('service/') ? backendsOf(world, target) : [target];
+      return [target, ...owners.flatMap((owner) => podsOfEntry(world, owner)).map(targetOf)];
+    }
+    default:
+      // `etcd`, `kubectl` and `dns` are the keys of their things.
+      return [entry.kind];
+  }
 }

@@ -9,6 +9,7 @@ import { noPods, type Thing } from '../../facts/thing.ts';
 import { type Caller, callersOf } from '../../facts/traffic/callers.ts';
 import { entranceThingOf } from '../../facts/traffic/entrances.ts';
 import { trafficOf } from '../../facts/traffic/traffic-of.ts';
+import { hasEntry, namesOfEntries } from '../../subject/entries.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { topOwnerOf } from '../../subject/workloads.ts';
 import { chosenDetailsOf } from '../chosen.ts';
@@ -81,7 +82,8 @@ function foldersOf(subject: Subject, { named }: Wanted): Group[] {
 
 /** A caller is drawn if the entries name it, or if it calls something that is drawn. */
 function isShown({ entries }: Subject, { named, targets }: Wanted, { visitor, way }: Caller): boolean {
-  return entries.includes(visitor.key) || named.includes(visitor.key) || way.some((each) => targets.includes(each));
+  const isNamed = [...namesOfEntries(entries, 'client'), ...named].includes(visitor.key);
+  return isNamed || way.some((each) => targets.includes(each));
 }
 
 /** @param sender  a machine, or the target of a pod */
@@ -117,6 +119,7 @@ function withAccess(
     entrance: [],
     tiers: [{ services: [], sources: [], owners: [], pods: noPods, chains }],
   };
-  const isFirst = entries[0]?.startsWith('access') || chains.flat().some(({ key }) => key === wanted.targets[0]);
+  const isFirst =
+    hasEntry(entries.slice(0, 1), 'access', 'permission') || chains.flat().some(({ key }) => key === wanted.targets[0]);
   return isFirst ? [own, ...groups] : [...groups, own];
 }

@@ -8,6 +8,7 @@ import { isBuilding } from '../../facts/objects/status.ts';
 import { rivalsBehind } from '../../facts/pods/revisions.ts';
 import { isService } from '../../facts/traffic/routes.ts';
 import { backendsOf } from '../../facts/traffic/services.ts';
+import { hasEntry } from '../../subject/entries.ts';
 import { all, named, targetOf, textAt, textsAt } from '../../subject/objects.ts';
 import { selectionOf, serviceNamed } from '../../subject/services.ts';
 import type { Subject } from '../../subject/subject.ts';
@@ -53,7 +54,7 @@ export function tiersOf(subject: Subject, wanted: Wanted, elsewhere: readonly st
     if (isWallToCome(subject, target) && home.boxes.length > 0) home.policies.push(target);
     else addChain(tiers, home, chain);
   }
-  const brings = (target: string) => wanted.isWhole || (subject.entries.includes('volumes') && !isSource(target));
+  const brings = (target: string) => wanted.isWhole || (hasEntry(subject.entries, 'volumes') && !isSource(target));
   for (const [tier, used] of uses) for (const target of used.filter(brings)) addChain(tiers, tier, chainFor(target));
   return withLonePodsTogether(tiers).map(bounded);
 }

@@ -3,6 +3,7 @@ import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/obje
 import { calleesOf } from '../../facts/traffic/callees.ts';
 import type { Caller } from '../../facts/traffic/callers.ts';
 import { isRoute, isService } from '../../facts/traffic/routes.ts';
+import { hasEntry } from '../../subject/entries.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { applicationsIn, exists } from '../../subject/touched.ts';
 import { chosenOf, madeOf, namedOf, showsAllMade } from '../chosen.ts';
@@ -13,7 +14,7 @@ export function wantedOf(subject: Subject, callers: readonly Caller[]): Wanted {
   const { entries, focus, world } = subject;
   const own = namedOf(subject);
   // The entries of a lesson about the machines may name no object.
-  const isUnnamed = own.length === 0 && !entries.some((entry) => /^(access(\/|$)|labels$)/.test(entry));
+  const isUnnamed = own.length === 0 && !hasEntry(entries, 'access', 'permission', 'labels');
   const isWhole = showsAllMade(subject) || isUnnamed;
   const hasService = own.some(isService);
   // A Gateway may serve many teams. If the entries name routes, it brings only those of their namespaces.

@@ -9,6 +9,7 @@ import { manifestsOf } from '../../../../lessons/projects/manifests.ts';
 import { takesCommand } from '../../../../lessons/projects/outside-command.ts';
 import { ProjectRun } from '../../../../lessons/projects/project-run.ts';
 import { WAITING } from '../../../../lessons/projects/start-wait.ts';
+import { parseEntry } from '../../../../lessons/run/picture-entry.ts';
 import { openCluster } from '../../../../lessons/start/open-cluster.ts';
 import type { SaveProblem } from '../../../../platform/save-problem.ts';
 import type { Shell } from '../../../../shell/laptop/prompt/shell.ts';
@@ -311,7 +312,7 @@ export class OpenProject implements ProjectControls {
   focusOf(focus: Focus): Focus {
     const { lesson, state } = this.#open?.run ?? {};
     const isLast = lesson !== undefined && state?.stepIndex === lesson.steps.length - 1;
-    const showsReal = isLast && focus.lesson.picture.some((entry) => entry.startsWith('close-up/'));
+    const showsReal = isLast && focus.lesson.picture.some((entry) => parseEntry(entry).kind === 'closeUp');
     const { programs } = this;
     return this.#lastFocus([focus, this.#revision, JSON.stringify(programs)], () => ({
       ...focus,

@@ -13,6 +13,7 @@ import type { Note } from '../../../../pictures/scene/cluster-scene.ts';
 import { placeFor } from '../../../../pictures/scene/moments/places.ts';
 import { type CloseUpScene, isOfCluster, type Scene } from '../../../../pictures/scene/scene.ts';
 import { sceneOf } from '../../../../pictures/scene/scene-of.ts';
+import { entriesOf, namesOfEntries } from '../../../../pictures/subject/entries.ts';
 import type { Focus } from '../../../../pictures/subject/focus.ts';
 import { targetOf } from '../../../../pictures/subject/objects.ts';
 import { subjectOf } from '../../../../pictures/subject/subject.ts';
@@ -63,7 +64,11 @@ export function sceneOfFailure(
 }
 
 function showsRules(focus: Focus | undefined): boolean {
-  return focus?.lesson.picture.includes('close-up/packet') === true;
+  return closeUpsOf(focus).includes('packet');
+}
+
+function closeUpsOf(focus: Focus | undefined): string[] {
+  return namesOfEntries(focus ? entriesOf(focus) : [], 'closeUp');
 }
 
 function objectOf({ kernel }: World, { names, subject }: FailurePoint): KubeObject | undefined {
@@ -75,7 +80,7 @@ function objectOf({ kernel }: World, { names, subject }: FailurePoint): KubeObje
 function subjectsOf(world: World, failure: FailurePoint, focus: Focus | undefined, object: KubeObject | undefined) {
   if (showsRules(focus)) return calledServices(world, failure.firstLoss?.sentUs ?? failure.sinceUs);
   // The machines would leave out the other pods, which may be the reason why this one does not belong there.
-  const isOneOfMany = object?.kind === 'Pod' && !focus?.lesson.picture.includes('close-up/kubelet');
+  const isOneOfMany = object?.kind === 'Pod' && !closeUpsOf(focus).includes('kubelet');
   return object && object.kind !== 'Node' && !isOneOfMany ? [targetOf(object)] : [];
 }
 

@@ -3,6 +3,7 @@
 import type { Lesson } from '../../../../../lessons/format/lesson/lesson.ts';
 import { namesMechanism } from '../../../../../lessons/format/lesson/pictures.ts';
 import type { FailurePoint } from '../../../../../lessons/format/lesson/project.ts';
+import { parseEntry } from '../../../../../lessons/run/picture-entry.ts';
 import type { World } from '../../../../../sim/cluster/world.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
 import type { ProgramView } from '../../../../cluster/parts-view.ts';
@@ -48,7 +49,8 @@ export function drawingsOfTrial(
  */
 export function focusOfTrial(lesson: Lesson, programs: readonly ProgramView[]): Focus | undefined {
   if (programs.length === 0) return undefined;
-  const showsMachines = isOfMachines(lesson.picture) || programs.some(({ replaces }) => replaces === 'kube-scheduler');
+  const showsMachines =
+    isOfMachines(lesson.picture.map(parseEntry)) || programs.some(({ replaces }) => replaces === 'kube-scheduler');
   return {
     lesson: lesson.picture.some(namesMechanism)
       ? lesson
