@@ -2,6 +2,7 @@
 import { record, text } from '../../sim/lib/fields.ts';
 import { isRecord } from '../../sim/lib/is-record.ts';
 import { similarTo } from '../../sim/lib/schema/did-you-mean.ts';
+import { fieldName } from './field-names.ts';
 import { excerpt, nothing, plainText, type Sentence, scalarText } from './lack.ts';
 import type { Mismatch } from './object-pattern.ts';
 import { isScalar, type Place } from './spellings.ts';
@@ -12,11 +13,11 @@ type Sentences = [found: Sentence, compared?: Sentence];
 /** How a sentence names a field, and the object or container that has it. */
 interface Field {
   readonly owner: Sentence;
-  readonly name: string;
+  readonly name: Sentence;
   /** Where the owner's own fields begin in the path. */
   readonly start: number;
   /** The first field on the way to it that is absent: `readinessProbe` for `readinessProbe.httpGet.path`. */
-  readonly absentName: string;
+  readonly absentName: Sentence;
 }
 
 const VALUE_LENGTH = 50;
@@ -37,11 +38,11 @@ export function mismatchWords(what: string, mismatch: Mismatch): Sentences {
   const { owner, name } = field;
   if (item === 'extra') {
     const extra = valueText(seen) ?? nameOfItem(seen);
-    return [(words) => words.fieldAlsoHas(owner(words), name, extra ?? words.anotherEntry)];
+    return [(words) => words.fieldAlsoHas(owner(words), name(words), extra ?? words.anotherEntry)];
   }
-  if (wanted === null) return [(words) => words.fieldStillSet(owner(words), name)];
+  if (wanted === null) return [(words) => words.fieldStillSet(owner(words), name(words))];
   if (seen === undefined) return absentField(field, mismatch);
-  if (isSecretData(place)) return [(words) => words.fieldOther(owner(words), name)];
+  if (isSecretData(place)) return [(words) => words.fieldOther(owner(words), name(words))];
   return isScalar(seen) ? otherScalar(field, mismatch) : otherCollection(field, mismatch);
 }
 
@@ -53,14 +54,14 @@ function otherContainer(what: string, { seen, wanted }: Mismatch): Sentences {
 
 function absentField({ owner, name, absentName }: Field, mismatch: Mismatch): Sentences {
   const similar = similarKey(mismatch);
-  if (similar !== undefined) return [(words) => words.fieldMisspelled(owner(words), name, similar)];
-  const found: Sentence = (words) => words.fieldAbsent(owner(words), absentName);
+  if (similar !== undefined) return [(words) => words.fieldMisspelled(owner(words), name(words), similar)];
+  const found: Sentence = (words) => words.fieldAbsent(owner(words), absentName(words));
   if (isSecretData(mismatch.place)) return [found];
   return [
     found,
     (words) => {
       const aim = wantedText(words, mismatch.wanted);
-      return aim === undefined ? found(words) : words.fieldAbsent(owner(words), name, aim);
+      return aim === undefined ? found(words) : words.fieldAbsent(owner(words), name(words), aim);
     },
   ];
 }
@@ -69,24 +70,24 @@ function otherScalar(field: Field, { seen, wanted }: Mismatch): Sentences {
   const { owner, name } = field;
   const value = valueText(seen);
   if (value === undefined) return [nothing, partWords(field, wanted) ?? nothing];
-  const found: Sentence = (words) => words.fieldIs(owner(words), name, value);
+  const found: Sentence = (words) => words.fieldIs(owner(words), name(words), value);
   const part = wantedPart(wanted);
-  if (part !== undefined) return [found, (words) => words.fieldWithout(owner(words), name, value, part)];
-  return [found, (words) => words.fieldIs(owner(words), name, value, wantedText(words, wanted))];
+  if (part !== undefined) return [found, (words) => words.fieldWithout(owner(words), name(words), value, part)];
+  return [found, (words) => words.fieldIs(owner(words), name(words), value, wantedText(words, wanted))];
 }
 
-function otherCollection(field: Field, { seen, wanted }: Mismatch): Sentences {
+function otherCollection(field: Field, { place, seen, wanted }: Mismatch): Sentences {
   const { owner, name } = field;
   // The names of the containers say nothing about a text that is searched inside them.
-  const content = /containers$/i.test(name) && !text(wanted, 'name') ? undefined : contentText(seen);
+  const content = /containers$/i.test(place.path.at(-1) ?? '') && !text(wanted, 'name') ? undefined : contentText(seen);
   const isEmpty = Object.keys(seen ?? {}).length === 0;
   const found: Sentence = (words) => {
-    if (isEmpty) return words.fieldEmpty(owner(words), name);
-    return content === undefined ? '' : words.fieldHas(owner(words), name, content);
+    if (isEmpty) return words.fieldEmpty(owner(words), name(words));
+    return content === undefined ? '' : words.fieldHas(owner(words), name(words), content);
   };
   const lacking: Sentence = (words) => {
     const aim = wantedText(words, wanted);
-    return aim === undefined ? found(words) : words.fieldLacks(owner(words), name, aim);
+    return aim === undefined ? found(words) : words.fieldLacks(owner(words), name(words), aim);
   };
   return [found, partWords(field, wanted) ?? lacking];
 }
@@ -94,8 +95,8 @@ function otherCollection(field: Field, { seen, wanted }: Mismatch): Sentences {
 /** For a pattern that asks for a text somewhere in a field, or forbids it. */
 function partWords({ owner, name }: Field, wanted: unknown): Sentence | undefined {
   const [part, unwanted] = [wantedPart(wanted), wantedPart(record(wanted, '$not'))];
-  if (part !== undefined) return (words) => words.fieldOmits(owner(words), name, part);
-  return unwanted === undefined ? undefined : (words) => words.fieldStillHas(owner(words), name, unwanted);
+  if (part !== undefined) return (words) => words.fieldOmits(owner(words), name(words), part);
+  return unwanted === undefined ? undefined : (words) => words.fieldStillHas(owner(words), name(words), unwanted);
 }
 
 /** Lists and maps are searched as JSON, but learners write YAML. */
@@ -119,7 +120,11 @@ export function fieldIn(what: string, place: Place): Field {
   const start = container !== '' ? inContainer : Number(isSecretData(place) && path.length > 1);
   const known = holders.indexOf(undefined);
   const absentEnd = known > start ? known : path.length;
-  const nameTo = (end: number) => shortPath(path.slice(start, end), holders.slice(start));
+  // A variable is known by its name, which is a field beside its value.
+  const variable = path.slice(-2).join() === 'env,value' ? text(holders.at(-1), 'name') : '';
+  const named = variable === '' ? path : path.toSpliced(-1, 0, variable);
+  const nameTo = (end: number) =>
+    fieldName((end < path.length ? path.slice(0, end) : named).slice(container === '' ? 0 : start));
   return { owner, start, name: nameTo(path.length), absentName: nameTo(absentEnd) };
 }
 
@@ -129,18 +134,6 @@ function similarKey({ place: { path, holders } }: Mismatch): string | undefined 
     return undefined;
   const [name = '', keys] = [path.at(-1), Object.keys(record(holders.at(-1)))];
   return keys.find((key) => key.toLowerCase() === name.toLowerCase()) ?? similarTo(name, keys);
-}
-
-/**
- * `spec.template.spec.nodeSelector.disk` → `nodeSelector.disk`
- * A path stays whole if its end alone would name another field, as with the two `podSelector`s of a NetworkPolicy.
- */
-function shortPath(path: readonly string[], holders: Place['holders']): string {
-  const from = path.length > 2 ? path.slice(0, -1).lastIndexOf('spec') + 1 : 0;
-  const inner = path.slice(from);
-  const end = inner.slice(-3);
-  const isAmbiguous = Object.hasOwn(record(holders[from]), end[0] ?? '');
-  return (isAmbiguous ? inner : end).join('.') || 'spec';
 }
 
 /** @returns undefined for a list, a map, or a text that is code */

@@ -80,11 +80,7 @@ function symptomOf(object: KubeObject, path: string, wanted: string): Sentence |
   const count = (field: string) => String(integer(object, 'status', field));
   if (wanted === '<none>') return undefined;
   const [, condition] = /^status\.conditions\[type=(\w+)\]\.status$/.exec(path) ?? [];
-  if (condition !== undefined && wanted === 'True') {
-    // Most conditions are adjectives, such as Ready.
-    const sentence = /(Failure|Pressure)$/.test(condition) ? 'lacksNamedCondition' : 'lacksCondition';
-    return (words) => words[sentence](kindAndName(object), condition);
-  }
+  if (condition !== undefined && wanted === 'True') return withoutCondition(kindAndName(object), condition);
   const asked = fieldText(object, 'spec.replicas') ?? wanted;
   switch (path) {
     case 'status.replicas':
@@ -115,6 +111,15 @@ function symptomOf(object: KubeObject, path: string, wanted: string): Sentence |
     default:
       return undefined;
   }
+}
+
+/** A condition of one word is an adjective, such as Ready. The other names mean nothing to a beginner. */
+function withoutCondition(what: string, condition: string): Sentence {
+  if (condition === 'ScalingActive') return (words) => words.cannotScale(what);
+  if (condition === 'PodScheduled') return (words) => words.noNode(what);
+  const spaced = condition.replace(/(?<=[a-z])(?=[A-Z])/g, ' ');
+  if (spaced === condition) return (words) => words.lacksCondition(what, condition);
+  return (words) => words.lacksNamedCondition(what, spaced.toLowerCase());
 }
 
 /** Adds the status of a workload's first pod that is not Ready. */
@@ -192,7 +197,7 @@ function wrongSet(
     // If another namespace has an object of this name, the learner could delete the wrong object.
     const hasNamesake = cluster.all(type).filter(({ metadata }) => metadata.name === extra).length > 1;
     const target = hasNamesake && namespace !== '' ? `${singular}/${namespace}/${extra}` : named(extra);
-    return lack(nothing, (words) => words.oneTooMany(target));
+    return lack(nothing, (words) => words[count === 0 ? 'present' : 'oneTooMany'](target));
   }
   const missing = names?.find((name) => !seen.includes(name));
   if (missing !== undefined) return lack(nothing, (words) => words.notAmong(named(missing)));

@@ -32,7 +32,7 @@ export function unmetPods(cluster: ClusterView, predicate: PredicateOf<'podsRead
       words[isTotal ? 'podsReady' : 'readyCount'](ready, count, ownerName(predicate));
     if (selected.length === 0 && of !== undefined && at(owners[0], 'spec', 'replicas') === 0)
       return lack(symptom, (words) => words.scaledToZero(partsOfTarget(of).name));
-    if (selected.length === 0) return lack(symptom, whereElse(cluster, namespace, selector));
+    if (selected.length === 0) return lack(symptom, whereElse(cluster, namespace, selector, owners[0]));
     return explain(
       lack(symptom, joined(symptom, firstTrouble(selected) ?? ((words) => words.noMorePods))),
       explainPods(cluster, selected),
@@ -69,8 +69,11 @@ function ownerName({ of, selector }: PredicateOf<'podsReady'>): string | undefin
     : partsOfTarget(of).name;
 }
 
-/** For a selector that finds no pod: the namespace in which it would, or the label that a pod has instead. */
-function whereElse(cluster: ClusterView, namespace: string, selector: string): Sentence {
+/**
+ * For a selector that finds no pod: the namespace in which it would, or the label that a pod has instead.
+ * @returns undefined if the workload exists and no label is to blame, because its pods are then only still to come
+ */
+function whereElse(cluster: ClusterView, namespace: string, selector: string, workload: unknown): Sentence | undefined {
   const other = selector === '' ? undefined : selectedPods(cluster, undefined, selector)[0]?.metadata.namespace;
   if (other !== undefined) return (words) => words.podsElsewhere(namespace, selector, other);
   const pods = podsIn(cluster, namespace).map(({ metadata }) => metadata);
@@ -78,6 +81,7 @@ function whereElse(cluster: ClusterView, namespace: string, selector: string): S
   const [key = '', value = ''] = selector.split(/[=,]+/);
   const near = pods.find(({ name, labels }) => value !== '' && name.startsWith(value) && labels?.[key] !== value);
   const label = Object.entries(near?.labels ?? {}).find(([name, each]) => name === key || each === value);
+  if (workload !== undefined && !near) return undefined;
   return joined(
     (words) => words.noPods(namespace, selector),
     near && label && ((words) => words.labelled(near.name, label.join('='))),

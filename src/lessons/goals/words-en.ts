@@ -6,6 +6,9 @@ export function located(target: string, preposition: string): string {
   return target.replace(/^([^/]+)\/([^/]+)\/([^/]+)$/, `$1/$3 ${preposition} $2`);
 }
 
+/** `the label app` → `no label app` */
+const no = (field: string) => `no ${field.replace(/^(the|a) /, '')}`;
+
 export type Words = typeof english;
 
 export const english = {
@@ -24,7 +27,7 @@ export const english = {
   nodesReady: (ready: number, all: number) => `${ready} of ${all} nodes ${plural(ready, 'is', 'are')} Ready.`,
   nodeCount: (all: number, wanted: number) => `The cluster has ${counted(all, 'node')}, not ${wanted}.`,
   absent: (target: string) => `There is no ${located(target, 'in')}.`,
-  present: (what: string) => `${what} still exists.`,
+  present: (what: string) => `${located(what, 'in')} still exists.`,
   admits: (node: string, pods: string) => `${node} admits ${pods} pods.`,
   updated: (updated: string, wanted: string) =>
     `${updated} of ${wanted} pods ${updated === '1' ? 'is' : 'are'} of the new version.`,
@@ -80,12 +83,15 @@ export const english = {
   notReady: (what: string) => `${what} is not Ready.`,
   notRolledOut: (what: string) => `${what} has not finished its rollout.`,
   lacksCondition: (what: string, condition: string) => `${what} is not ${condition}.`,
-  lacksNamedCondition: (what: string, condition: string) => `${what} does not report ${condition}.`,
+  lacksNamedCondition: (what: string, condition: string) => `${what} does not report “${condition}”.`,
+  cannotScale: (what: string) => `${what} has no measurement to scale by.`,
+  noNode: (what: string) => `${what} has no node.`,
+  fieldOf: (key: string, block: string) => `${key} of ${block}`,
   fieldIs: (what: string, field: string, seen: string, wanted?: string) =>
     `In ${what}, ${field} is ${seen}${wanted ? `, not ${wanted}` : ''}.`,
   fieldAbsent: (what: string, field: string, wanted?: string) =>
-    `${what} has no ${field}${wanted ? `; it should be ${wanted}` : ''}.`,
-  fieldMisspelled: (what: string, field: string, similar: string) => `${what} has ${similar}, but no ${field}.`,
+    `${what} has ${no(field)}${wanted ? `; it should be ${wanted}` : ''}.`,
+  fieldMisspelled: (what: string, field: string, similar: string) => `${what} has ${similar}, but ${no(field)}.`,
   fieldLacks: (what: string, field: string, wanted: string) => `In ${what}, ${field} lacks ${wanted}.`,
   fieldWithout: (what: string, field: string, seen: string, part: string) =>
     `In ${what}, ${field} is ${seen}, without “${part}”.`,
@@ -120,7 +126,7 @@ export const english = {
   noEndpoints: (service: string) => `${service} has no ready endpoints.`,
   noPort: (service: string, port: string, ports: string) => `${service} has no port ${port}, only ${ports}.`,
   forwards: (service: string, port: string) => `${service} forwards to port ${port} of its pods.`,
-  oneTooMany: (target: string) => `${located(target, 'in')} should not exist.`,
+  oneTooMany: (target: string) => `${located(target, 'in')} is one too many.`,
   notAmong: (what: string) => `${what} is not among them.`,
   counted: (seen: number, wanted: number, one: string, many: string) =>
     seen === 0

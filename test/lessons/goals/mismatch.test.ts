@@ -119,7 +119,7 @@ test.each<[string, string, string[]]>([
   [
     'a: [{ name: x, b: 1 }, { name: y, b: 2 }]',
     'a: [{ name: y, b: 3 }]',
-    ['In it, a.b is 2.', 'In it, a.b is 2, not 3.'],
+    ['In it, b of a is 2.', 'In it, b of a is 2, not 3.', 'In it, a.b is 2, not 3.'],
   ],
   [
     'a: [{ name: x }, { name: y }]',
@@ -132,7 +132,7 @@ test.each<[string, string, string[]]>([
     'a: [{ $any: [{ c: 1 }, { b: 2 }] }]',
     ['=', 'In it, a lacks c: 1 or b: 2.', 'In it, a.b is 1, not 2.'],
   ],
-  ['', 'a: { b: { c: 1 } }', ['it has no a.', 'it has no a.b.c; it should be 1.']],
+  ['', 'a: { b: { c: 1 } }', ['it has no a.', 'it has no c of a; it should be 1.', 'it has no a.b.c; it should be 1.']],
   ['', 'a: [x]', ['it has no a.', 'it has no a; it should be x.', 'it has no a; it needs x.']],
   ['', 'a: { $only: [x] }', ['it has no a.', 'it has no a; it should be x.', 'it has no a; it needs x.']],
   ['', 'a: { $any: [x, y] }', ['it has no a.', 'it has no a; it should be x or y.']],
@@ -141,52 +141,68 @@ test.each<[string, string, string[]]>([
     'probe: { exec: 1, periodSeconds: 2 }',
     'probe: { httpGet: { port: 80 } }',
     [
-      'it has no probe.httpGet.',
-      'it has no probe.httpGet.port; it should be 80.',
+      'it has no httpGet of probe.',
+      'it has no port of probe; it should be 80.',
       'In it, probe has exec, but not httpGet.port: 80.',
     ],
   ],
   [
     'a: { b: 1, c: 1, d: 1 }',
     'a: { e: 2 }',
-    ['it has no a.e.', 'it has no a.e; it should be 2.', 'In it, a has b, c, d, but not e: 2.'],
+    ['it has no e of a.', 'it has no e of a; it should be 2.', 'In it, a has b, c, d, but not e: 2.'],
   ],
-  ['a: { b: 1, c: 1, d: 1, f: 1 }', 'a: { e: 2 }', ['it has no a.e.', 'it has no a.e; it should be 2.']],
-  ['a: {}', 'a: { e: 2 }', ['it has no a.e.', 'it has no a.e; it should be 2.']],
-  ['spec: { b: 1 }', 'spec: { e: 2 }', ['it has no spec.e.', 'it has no spec.e; it should be 2.']],
+  [
+    'a: { b: 1, c: 1, d: 1, f: 1 }',
+    'a: { e: 2 }',
+    ['it has no e of a.', 'it has no e of a; it should be 2.', 'it has no a.e; it should be 2.'],
+  ],
+  [
+    'a: {}',
+    'a: { e: 2 }',
+    ['it has no e of a.', 'it has no e of a; it should be 2.', 'it has no a.e; it should be 2.'],
+  ],
+  [
+    'spec: { b: 1 }',
+    'spec: { e: 2 }',
+    ['it has no e.', 'it has no e; it should be 2.', 'it has no spec.e; it should be 2.'],
+  ],
   ['status: { b: 1 }', 'status: { e: 2 }', ['=', '=', 'it has no status.e; it should be 2.']],
   ['spec: {}', 'spec: { taints: [x] }', ['=', '=', 'it has no spec.taints; it needs x.']],
   [
     'data: { SOUP: x }',
     'data: { soup: x }',
-    ['it has SOUP, but no data.soup.', '=', 'In it, data has SOUP, but not soup: x.'],
+    ['it has SOUP, but no key soup.', '=', 'In it, data has SOUP, but not soup: x.'],
   ],
   [
     'top: { mid: { a: [{ tier: x }], b: {} } }',
     'top: { mid: { b: { tier: x } } }',
-    ['it has no mid.b.tier.', 'it has no mid.b.tier; it should be x.', 'it sets mid.a.tier, but not mid.b.tier.'],
+    ['it has no tier of top.', 'it has no tier of top; it should be x.', 'it sets mid.a.tier, but not mid.b.tier.'],
   ],
   [
     'status: { tier: x }, a: { tier: y }, c: { other: x }',
     'b: { tier: x }',
-    ['it has no b.', 'it has no b.tier; it should be x.'],
+    ['it has no b.', 'it has no tier of b; it should be x.', 'it has no b.tier; it should be x.'],
   ],
-  ['a: { name: x }', 'b: { name: x }', ['it has no b.', 'it has no b.name; it should be x.']],
+  [
+    'a: { name: x }',
+    'b: { name: x }',
+    ['it has no b.', 'it has no name of b; it should be x.', 'it has no b.name; it should be x.'],
+  ],
   [
     'spec: { template: { spec: { topologySpreadConstraints: { maxSkew: 2 } } } }',
     'spec: { template: { spec: { topologySpreadConstraints: { maxSkew: 1 } } } }',
     [
-      'In it, topologySpreadConstraints.maxSkew is 2.',
-      'In it, topologySpreadConstraints.maxSkew is 2, not 1.',
+      'In it, maxSkew of topologySpreadConstraints is 2.',
+      'In it, maxSkew of topologySpreadConstraints is 2, not 1.',
       'In it, spec.topologySpreadConstraints.maxSkew is 2, not 1.',
     ],
   ],
   [
     'kind: Secret, data: { pin: MQ== }',
     'stringData: { pin: 2 }',
-    ['In it, pin has another value.', '=', 'In it, pin is 1, not 2.'],
+    ['In it, the key pin has another value.', '=', 'In it, pin is 1, not 2.'],
   ],
-  ['kind: Secret, data: {}', 'data: { pin: Mg== }', ['it has no pin.', '=', 'it has no pin; it should be Mg==.']],
+  ['kind: Secret, data: {}', 'data: { pin: Mg== }', ['it has no key pin.', '=', 'it has no pin; it should be Mg==.']],
   ['kind: Secret, type: a', 'type: b', ['In it, type is a.', 'In it, type is a, not b.']],
   [
     inContainer('tty: false'),
@@ -206,16 +222,16 @@ test.each<[string, string, string[]]>([
   [
     'data: { soup: "pea\\n" }',
     'data: { soup: pea }',
-    ['In it, data.soup is "pea\\n".', 'In it, data.soup is "pea\\n", not pea.'],
+    [
+      'In it, the key soup is "pea\\n".',
+      'In it, the key soup is "pea\\n", not pea.',
+      'In it, data.soup is "pea\\n", not pea.',
+    ],
   ],
   [
     'metadata: { generation: 2 }',
     'metadata: { generation: 1 }',
-    [
-      'In it, metadata.generation is 2.',
-      'In it, metadata.generation is 2, not 1.',
-      'it was changed, and had to stay as it was.',
-    ],
+    ['In it, generation is 2.', 'In it, generation is 2, not 1.', 'it was changed, and had to stay as it was.'],
   ],
   [
     'kubernetes.io/config.source: api',
@@ -237,8 +253,8 @@ test('the two selectors of a policy have different names', () => {
   const spec = (wall: string, door: string) =>
     map(`spec: { ${selector(wall)}, ingress: [{ from: [{ ${selector(door)} }] }] }`);
   const found = (object: unknown) => mismatchWords('it', mismatchOf(object, spec('orders', 'till'))!)[0](english);
-  expect(found(spec('safe', 'till'))).toBe('In it, podSelector.matchLabels.app is safe.');
-  expect(found(spec('orders', 'office'))).toBe('In it, ingress.from.podSelector.matchLabels.app is office.');
+  expect(found(spec('safe', 'till'))).toBe('In it, the label app of the selected pods is safe.');
+  expect(found(spec('orders', 'office'))).toBe('In it, the label app of the admitted pods is office.');
 });
 
 test.each([

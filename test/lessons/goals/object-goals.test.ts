@@ -118,7 +118,12 @@ describe('object', () => {
     [
       'path: "status.conditions[type=ReplicaFailure].status", equals: "True"',
       [web('')],
-      ['deployment/web does not report ReplicaFailure.'],
+      ['deployment/web does not report “replica failure”.'],
+    ],
+    [
+      'path: "status.conditions[type=ScalingActive].status", equals: "True"',
+      [web('')],
+      ['deployment/web has no measurement to scale by.'],
     ],
     [
       'path: "status.conditions[type=Available].status", equals: "False"',
@@ -183,7 +188,12 @@ describe('like', () => {
     [
       'pod/a, has: { metadata: { labels: { app: db } } }',
       [WAITING],
-      ['', 'In pod/a, metadata.labels.app is web.', 'In pod/a, metadata.labels.app is web, not db.'],
+      [
+        '',
+        'In pod/a, the label app is web.',
+        'In pod/a, the label app is web, not db.',
+        'In pod/a, metadata.labels.app is web, not db.',
+      ],
     ],
   ])('%s among %j', (fields, objects, texts) => {
     expect(lacksOf(`like: { target: ${fields} }`, { objects })).toEqual(texts);
@@ -191,9 +201,9 @@ describe('like', () => {
 });
 
 describe('objects', () => {
-  const extra = (name: string, where = '') => [
+  const extra = (name: string, finding: string) => [
     '',
-    `configmap/${name}${where} should not exist.`,
+    `configmap/${name} ${finding}.`,
     '=',
     `The task does not allow the ConfigMap ${name} in default.`,
   ];
@@ -203,10 +213,10 @@ describe('objects', () => {
     ['names: [b, a]', maps('a', 'b', 'shop/c'), []],
     ['count: 1, selector: app=web', [...maps('a'), 'configmap/b labels: { app: web }'], []],
     ['count: 0', ['configmap/a metadata: { deletionTimestamp: now }'], []],
-    ['names: [a]', maps('a', 'b'), extra('b')],
-    ['count: 0', maps('a', 'shop/b'), extra('a')],
-    ['count: 0', maps('a', 'shop/a'), extra('a', ' in default')],
-    ['names: [a], namespace: ""', maps('a', 'shop/a'), ['', 'configmap/a should not exist.']],
+    ['names: [a]', maps('a', 'b'), extra('b', 'is one too many')],
+    ['count: 0', maps('a', 'shop/b'), extra('a', 'still exists')],
+    ['count: 0', maps('a', 'shop/a'), extra('a', 'in default still exists')],
+    ['names: [a], namespace: ""', maps('a', 'shop/a'), ['', 'configmap/a is one too many.']],
     [
       'count: 1',
       maps('a', 'b'),
@@ -233,12 +243,7 @@ describe('objects', () => {
     [
       'count: 0, where: { data: { soup: pea } }',
       ['configmap/a data: { soup: pea }'],
-      [
-        '',
-        'configmap/a should not exist.',
-        '=',
-        'The task does not allow the ConfigMap a in default: it has soup: pea.',
-      ],
+      ['', 'configmap/a still exists.', '=', 'The task does not allow the ConfigMap a in default: it has soup: pea.'],
     ],
   ])('ConfigMaps with %s among %j', (fields, objects, texts) => {
     expect(lacksOf(`objects: { kind: configmaps, ${fields} }`, { objects })).toEqual(texts);

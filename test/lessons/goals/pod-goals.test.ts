@@ -36,6 +36,7 @@ describe('podsReady', () => {
     ['count: 1', [ready('a', 'metadata: { deletionTimestamp: now }')], [NONE, 'There are no pods in default.']],
     ['count: 1, of: deployment/shop', [], ['No pod of shop is Ready.', 'There are no pods in default.']],
     ['count: 1, of: deployment/web', ['deployment/web spec: { replicas: 0 }'], [NONE, 'web is scaled to 0 replicas.']],
+    ['count: 1, of: deployment/web', ['deployment/web spec: { replicas: 1 }', 'pod/db labels: { app: db }'], [NONE]],
     ['count: 1', [ready('shop/a')], [NONE, 'The pods with app=web are in shop, not in default.']],
     ['count: 1', ['pod/db labels: { app: db }'], [NONE, 'No pod in default has the labels app=web.']],
     [

@@ -97,15 +97,18 @@ test.each([
 test.each([
   [
     'object: { target: configmap/today, path: data.SPECIAL, equals: cheesecake }',
-    'configmap/today has special, but no data.SPECIAL.',
+    'configmap/today has special, but no key SPECIAL.',
   ],
   [container('{ image: "httpd:2.4" }'), 'In container web, image is docker.io/library/nginx:1.27, not httpd:2.4.'],
   [
     container('{ readinessProbe: { httpGet: { path: /ready } } }'),
-    'In container web, readinessProbe.httpGet.path is /, not /ready.',
+    "In container web, the readiness probe's path is /, not /ready.",
   ],
-  [container('{ resources: { limits: { cpu: 1 } } }'), 'container web has no resources.limits.cpu; it should be 1.'],
-  ['like: { target: secret/db, has: { stringData: { password: sol } } }', 'In secret/db, password has another value.'],
+  [container('{ resources: { limits: { cpu: 1 } } }'), 'container web has no cpu limit; it should be 1.'],
+  [
+    'like: { target: secret/db, has: { stringData: { password: sol } } }',
+    'In secret/db, the key password has another value.',
+  ],
   ['object: { target: pod/db, path: metadata.name, equals: <none> }', 'pod/db still exists.'],
   [
     'object: { target: deployment/web, path: status.updatedReplicas, equals: 2 }',
@@ -113,7 +116,7 @@ test.each([
   ],
   [
     container('{ volumeMounts: [{ mountPath: /fjord, volume: { emptyDir: { sizeLimit: 1Gi } } }] }'),
-    'In container web, volume.emptyDir.sizeLimit is 128M, not 1Gi.',
+    'In container web, sizeLimit of volumeMounts is 128M, not 1Gi.',
   ],
   ['object: { target: pod/db, path: "status.conditions[type=Ready].status", equals: "True" }', 'pod/db is not Ready.'],
   ['share: { from: pod/client, to: "http://web/", says: brownie, percent: 100 }', /^The page says .*, not “brownie”/],
@@ -132,7 +135,7 @@ test.each([
   ['object: { target: node/node-1, path: status.capacity.pods, equals: 150 }', 'node-1 admits 110 pods.'],
   [
     container('{ livenessProbe: { httpGet: { port: { $not: 80 }, path: { $not: null } } } }'),
-    'container web has no livenessProbe.',
+    'container web has no liveness probe.',
   ],
   [container('{ env: { $has: \'"name":"MODE"\' } }'), 'In container web, nothing in env mentions name: MODE.'],
   [container('{ name: jade }'), 'deployment/web has no container jade.'],
@@ -142,11 +145,11 @@ test.each([
   [container('{ env: { $only: [] } }'), 'In container web, env also has PASSWORD.'],
   [
     'object: { target: deployment/web, path: "spec.template.spec.containers[name=web].env[name=PASSWORD].value", equals: x }',
-    'In container web, env.PASSWORD.value is moby-dick, not x.',
+    'In container web, the variable PASSWORD is moby-dick, not x.',
   ],
   ['succeeds: kubectl get pod nobody', /^kubectl says “.*"nobody" not found”$/],
   ['process: { process: cp-1/haproxy }', 'cp-1/haproxy is not running.'],
-  ['objects: { kind: pods, selector: run, names: [client] }', 'pod/db should not exist.'],
+  ['objects: { kind: pods, selector: run, names: [client] }', 'pod/db is one too many.'],
   [
     'objects: { kind: pods, where: { spec: { containers: [{ image: busybox }] } }, count: 2 }',
     'There is 1 such pod, not 2.',
@@ -168,7 +171,7 @@ test('during a rollout, a goal describes the new pod rather than the old one tha
 test('the symptom names no field, file or value that the learner has to find', async () => {
   const field = await resultOf('object: { target: configmap/today, path: data.special, equals: soup }');
   expect(field.detail.en).toBe('');
-  expect(field.found?.en).toBe('In configmap/today, data.special is cheesecake.');
+  expect(field.found?.en).toBe('In configmap/today, the key special is cheesecake.');
   const file = await resultOf('file: { host: node-1, path: /etc/hosts, has: printer }');
   expect([file.detail.en, file.found?.en]).toEqual(['', '']);
 });
@@ -274,7 +277,7 @@ test('a lack names the namespace of a namesake, and the machine of a file', asyn
       'objects: { kind: services, where: { metadata: { name: web } }, count: 0 }',
       'kubectl create service clusterip web --tcp=80 -n kube-public',
     ),
-  ).toBe('service/web in default should not exist.');
+  ).toBe('service/web in default still exists.');
   expect(await lackOf('file: { host: cp-1, path: /etc/hosts, has: nowhere }')).toContain('cp-1:/etc/hosts');
 });
 
