@@ -13,7 +13,6 @@ export interface Preview {
 export interface PreviewedStep {
   readonly lessonId: string;
   readonly position: { readonly index: number; readonly count: number };
-  readonly hasMechanism: boolean;
   readonly isTask: boolean;
   /** The number of its question's options; 0 without a question. */
   readonly options: number;

@@ -25,7 +25,7 @@ import { detectUnmarkedPaste, type PasteTarget } from './input/unmarked-paste.ts
 import type { TerminalModel } from './terminal-model.ts';
 import type { Theme } from './theme.ts';
 import { commandsByPage } from './work/step-text.ts';
-import { foldedScroll, hasRoomFor } from './work/work-layout.ts';
+import { fullScroll, isAnswerLong, workLayout } from './work/work-layout.ts';
 
 export interface TerminalApp {
   readonly tutor: Tutor;
@@ -63,10 +63,11 @@ export function createTerminalApp(options: TutorOptions, theme: Theme): Terminal
         copyInSight(tutor, model(), options.platform.canCopy ? (sequence) => device?.write(sequence) : undefined),
     },
     pages: (plain) => (plain.screen === 'talk' ? bigScreenPages : commandsByPage)({ ...plain, theme }),
-    // A remark may fold the working screen, so it has the room of the folded screen.
+    // A remark may put the picture away, so it has the picture's rows too.
     overflow: (plain) =>
-      plain.screen === 'talk' ? bigScreenOf({ ...plain, theme }).scroll : foldedScroll({ ...plain, theme }),
-    hasRoomFor: (plain, lines) => hasRoomFor({ ...plain, theme }, lines),
+      plain.screen === 'talk' ? bigScreenOf({ ...plain, theme }).scroll : fullScroll({ ...plain, theme }),
+    isAnswerLong: (plain) => isAnswerLong({ ...plain, theme }),
+    isPictureAway: () => workLayout(model()).isPictureAway,
     hasPageOfChanges: true,
     underlinesTerms: true,
     onChange: () => draw(false),

@@ -48,8 +48,8 @@ function open(changes: Partial<TutorShell> = {}) {
       await soon();
     },
     screen() {
-      const { output, prompt, toDo } = partsOf(fakeModel({}, { screen: 'sandbox', terminal: pane.terminal }));
-      return [...output, ...(pane.terminal.isBusy ? toDo : []), ...prompt].join('\n');
+      const { action, prompt, shell } = partsOf(fakeModel({}, { screen: 'sandbox', terminal: pane.terminal }));
+      return [...shell, ...(pane.terminal.isBusy ? action : []), ...prompt].join('\n');
     },
   };
 }

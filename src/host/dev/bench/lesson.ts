@@ -1,10 +1,9 @@
 /** The lesson screen as a new learner meets it: the words to read before the first repair, and the cost of doing nothing. */
 import { welcomeLines } from '../../../ui/ink/parts/welcome.ts';
 import type { TerminalApp } from '../../../ui/ink/terminal-app.ts';
-import { markedPage } from '../../../ui/ink/work/marked-page.ts';
-import { outputPaneRows } from '../../../ui/ink/work/output-pane.ts';
-import { toDoRows } from '../../../ui/ink/work/to-do.ts';
-import { workLayout } from '../../../ui/ink/work/work-layout.ts';
+import { actionRows } from '../../../ui/ink/work/action.ts';
+import { wordsRows } from '../../../ui/ink/work/lesson-words.ts';
+import { remarkRows } from '../../../ui/ink/work/remark.ts';
 import { noCluster } from '../../../ui/tutor/live-cluster/static-cluster.ts';
 import { until } from '../../../ui/tutor/modes/workspaces/remote.ts';
 import { withoutColours } from '../../../ui/words/line.ts';
@@ -37,9 +36,8 @@ async function wordsToFirstRepair({ remote, model, tutor }: TerminalApp): Promis
   tutor.give('start');
   await until(() => model().lesson !== undefined && !model().isLoading);
   for (;;) {
-    const { isBrief, output } = workLayout(model());
-    const notes = outputPaneRows(model(), output).filter((row) => row.text.includes('▌'));
-    for (const row of [...markedPage(model()), ...notes, ...toDoRows(model(), isBrief)]) lines.add(row.text);
+    for (const row of [...wordsRows(model()), ...remarkRows(model(), 78), ...actionRows(model(), 78)])
+      lines.add(row.text);
     const { lesson, step } = model();
     if (lesson?.kind === 'do') break;
     const answer = lesson?.question?.options.findIndex(({ id }) => id === tutor.run?.autoplay.answer) ?? 0;

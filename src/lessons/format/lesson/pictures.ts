@@ -31,7 +31,7 @@ export function namesMechanism(entry: string): boolean {
   return /^(close-up|chart)\//.test(entry);
 }
 
-/** Whether the screen keeps room for a close-up or a statechart. One that only the last step shows counts only there. */
+/** Whether the lesson has a close-up or a statechart. One that only the last step shows counts only there. */
 export function showsMechanism(lesson: Pictured, stepIndex: number): boolean {
   const steps = lesson.steps.filter((_, index) => index === stepIndex || index < lesson.steps.length - 1);
   return !lesson.project && [lesson, ...steps].some(({ picture = [] }) => picture.some(namesMechanism));

@@ -16,9 +16,9 @@ import { welcomeRows } from '../parts/welcome.ts';
 import { clickAt } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { documentClick } from '../text-editor/draw-document.ts';
+import { actionRows } from '../work/action.ts';
 import { withoutTypedLine, workClick } from '../work/click.ts';
 import { editorPanes } from '../work/editor-panes.ts';
-import { toDoRows } from '../work/to-do.ts';
 import { isWorkScreen } from '../work/work-layout.ts';
 import { outputBelowXRay, xrayRows } from '../xray/tab-pane.ts';
 import { xrayLayout } from '../xray/xray-layout.ts';
@@ -58,7 +58,10 @@ export function actionAt(model: TerminalModel, row: number, column: number): Act
 function inXRay(model: TerminalModel, row: number, column: number): Action | undefined {
   const { output, pane, toDo } = xrayLayout(model);
   const rows = [...xrayRows(model, pane), ...outputBelowXRay(model, output)];
-  const click = clickAt([...rows, ...(toDo > 0 ? toDoRows(model, true).slice(-toDo) : [])][row - 1], column - 1);
+  const click = clickAt(
+    [...rows, ...(toDo > 0 ? actionRows(model, model.state.width - 2).slice(-toDo) : [])][row - 1],
+    column - 1,
+  );
   return withoutTypedLine(click, model);
 }
 

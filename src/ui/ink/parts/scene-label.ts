@@ -21,13 +21,7 @@ export function sceneLabel(model: TerminalModel, width: number): Row | undefined
   return mechanismControls(model, width) ?? replayedMove(model, width);
 }
 
-/** @returns the thing that moves, if the controls have taken its place on a rule that has `labelWidth` cells for them */
-export function moveBelowRule(model: TerminalModel, labelWidth: number): Row | undefined {
-  const move = replayedMove(model, model.state.width - 2);
-  return move && mechanismControls(model, labelWidth) && move;
-}
-
-function replayedMove({ cluster, state, theme }: TerminalModel, width: number): Row | undefined {
+export function replayedMove({ cluster, state, theme }: TerminalModel, width: number): Row | undefined {
   if (cluster.slowly?.shownKind !== 'film') return undefined;
   const scene = cluster.scene(state.language, state.overlays.includes('map'));
   const row = scene.kind === 'closeUp' && scene.closeUp.move ? moveRow(scene.closeUp.move, theme) : undefined;
@@ -45,19 +39,8 @@ function hasMechanism({ cluster, state }: TerminalModel): boolean {
   return isMechanism(cluster.scene(state.language, state.overlays.includes('map')));
 }
 
-/** @returns the controls of a lesson's list for which its scene has no room */
-export function listedLeftOut(model: TerminalModel, drawn: () => readonly Row[]): PictureControl[] {
-  const controls =
-    model.state.hasMouse && !hasMechanism(model) ? offeredControls(model).filter(({ isListed }) => isListed) : [];
-  const rows = controls.length > 0 ? drawn() : [];
-  const keys = rows.flatMap(({ spots = [] }) =>
-    spots.flatMap(({ click }) => (click.kind === 'touch' ? click.key : [])),
-  );
-  return rows.length > 0 ? controlsLeftOut(controls, keys) : [];
-}
-
 /** The controls come in their order, as far as they fit. */
-export function controlsRow(controls: readonly PictureControl[], model: TerminalModel, width: number): Row | undefined {
+function controlsRow(controls: readonly PictureControl[], model: TerminalModel, width: number): Row | undefined {
   let row: Row | undefined;
   for (const control of controls) {
     const next = row ? joined(row, ' ', controlRow(control, model)) : controlRow(control, model);

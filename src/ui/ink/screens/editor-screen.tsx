@@ -7,7 +7,7 @@ import { drawDocument } from '../text-editor/draw-document.ts';
 import { editorPanes } from '../work/editor-panes.ts';
 
 export function EditorScreen() {
-  const { lines, task, text } = useTutor((model) => {
+  const { lines, words } = useTutor((model) => {
     const { document, language } = model.state;
     const panes = editorPanes(model);
     return {
@@ -19,8 +19,7 @@ export function EditorScreen() {
     <>
       <Box flexDirection="column" paddingX={1}>
         <WorkHeader />
-        <Rows rows={text} />
-        <Rows rows={task} />
+        <Rows rows={words} />
       </Box>
       <Lines lines={lines} />
     </>

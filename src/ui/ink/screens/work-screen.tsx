@@ -1,19 +1,37 @@
-/** The screen of a lesson, the sandbox and an exam's task. Each part selects its own content, so a typed letter draws only the prompt again. */
+/** The screen of a lesson, the sandbox and an exam's task. Each place selects its own content, so a typed letter draws only the prompt again. */
 import { Box } from 'ink';
-import { Band, Output, Prompt, ToDo, WorkHeader } from '../components/work.tsx';
-import { useTutor } from '../hooks/use-model.ts';
-import { edgeOf } from '../work/output-pane.ts';
+import { Lines } from '../components/lines.tsx';
+import { NextAction, Picture, Prompt, Shell, Words, WorkHeader } from '../components/work.tsx';
+import { useTheme, useTutor } from '../hooks/use-model.ts';
+import { dividerWidth } from '../work/layout.ts';
 import { workLayout } from '../work/work-layout.ts';
 
 export function WorkScreen() {
-  const layout = useTutor(workLayout);
+  const { action, isPictureAway, picture, prompt, shell, words } = useTutor(workLayout);
+  const divider = ` ${useTheme().paint('border', '│')}`;
+  const hasColumns = shell.left > 0;
+  const height = prompt.top + prompt.height - 1;
   return (
     <Box flexDirection="column" paddingX={1}>
-      <WorkHeader isZoomed={layout.isZoomed} />
-      {layout.band > 0 && <Band {...layout} />}
-      <Output height={layout.output} {...edgeOf(layout)} />
-      <ToDo height={layout.toDo} isBrief={layout.isBrief} />
-      <Prompt height={layout.prompt} />
+      <WorkHeader />
+      <Box flexDirection={hasColumns ? 'row' : 'column'}>
+        <Box flexDirection="column" flexShrink={0} width={words.width} height={hasColumns ? height : shell.top - 1}>
+          <Box flexShrink={0} height={words.top - 1} flexDirection="column">
+            <Picture {...picture} />
+          </Box>
+          <Words {...words} />
+        </Box>
+        {hasColumns && (
+          <Box flexShrink={0} width={dividerWidth}>
+            <Lines lines={Array(height).fill(divider)} />
+          </Box>
+        )}
+        <Box flexDirection="column" flexShrink={0} width={shell.width}>
+          <Shell {...shell} />
+          <NextAction {...action} isPictureAway={isPictureAway} />
+          <Prompt {...prompt} />
+        </Box>
+      </Box>
     </Box>
   );
 }

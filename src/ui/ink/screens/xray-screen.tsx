@@ -4,7 +4,7 @@ import { Box } from 'ink';
 import { cells, neutralise } from '../../words/line.ts';
 import { Footer, Header } from '../components/framed.tsx';
 import { Lines, textsOf } from '../components/lines.tsx';
-import { Prompt, ToDo } from '../components/work.tsx';
+import { NextAction, Prompt } from '../components/work.tsx';
 import { useTutor } from '../hooks/use-model.ts';
 import { composeClock } from '../parts/header.ts';
 import type { TerminalModel } from '../terminal-model.ts';
@@ -14,14 +14,15 @@ import { xrayLayout } from '../xray/xray-layout.ts';
 
 export function XRayScreen() {
   const { footer, output, pane, prompt, toDo } = useTutor(xrayLayout);
+  const width = useTutor(({ state }) => state.width - 2);
   return (
     <>
       <Header title={useTutor(titleOf)} />
       <Box flexDirection="column" paddingX={1}>
         <OpenTab height={pane} />
         <LastOutput height={output} />
-        {toDo > 0 && <ToDo height={toDo} isBrief />}
-        {prompt > 0 && <Prompt height={prompt} />}
+        {toDo > 0 && <NextAction height={toDo} width={width} />}
+        {prompt > 0 && <Prompt height={prompt} width={width} />}
       </Box>
       {footer > 0 && <Footer />}
     </>

@@ -2,25 +2,24 @@
 import type { Action } from '../../tutor/app/views/action.ts';
 import { clickAt, type Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
-import { pageIn } from './folded-page.ts';
+import { actionRows } from './action.ts';
 import { workHeader } from './header.ts';
 import type { Area } from './layout.ts';
-import { edgeOf, outputPaneRows } from './output-pane.ts';
-import { sceneRows } from './scene.ts';
-import { toDoRows } from './to-do.ts';
+import { wordsIn } from './lesson-words.ts';
+import { pictureRows } from './picture.ts';
+import { shellRows } from './shell-place.ts';
 import { workLayout } from './work-layout.ts';
 
 export function workClick(model: TerminalModel, row: number, column: number): Action | undefined {
-  const layout = workLayout(model);
-  const { band, output, isBrief, isZoomed, scene, text, toDo, width } = layout;
-  const within = ({ left, rows, top }: Area, content: readonly Row[]) =>
-    row - 1 - top < rows ? clickAt(content[row - 1 - top], column - 1 - left) : undefined;
+  const { action, isPictureAway, picture, shell, words } = workLayout(model);
+  const within = ({ height, left, top }: Area, content: readonly Row[]) =>
+    row - top < height ? clickAt(content[row - top], column - 1 - left) : undefined;
   const click =
-    within({ top: -1, left: 0, rows: 1 }, [workHeader(model, isZoomed)]) ??
-    within(text, pageIn(model, text.rows)) ??
-    within(scene, sceneRows(model, { width: width - scene.left, height: scene.room })) ??
-    within({ top: band, left: 0, rows: output }, outputPaneRows(model, output, edgeOf(layout))) ??
-    within({ top: band + output, left: 0, rows: toDo }, toDoRows(model, isBrief).slice(-toDo));
+    within({ ...picture, top: 0, height: 1 }, [workHeader(model)]) ??
+    within(picture, pictureRows(model, picture)) ??
+    within(words, wordsIn(model, words.height)) ??
+    within(shell, shellRows(model, shell)) ??
+    within(action, actionRows(model, action.width, isPictureAway).slice(-action.height));
   return withoutTypedLine(click, model);
 }
 

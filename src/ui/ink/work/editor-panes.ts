@@ -1,15 +1,14 @@
-/** Lays out the editor below the task that it was opened for. */
-import { type Row, rowsFrom } from '../rows.ts';
+/** The editor takes the places of the picture and the shell, and the lesson's words stay above it. */
+import type { Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { markedPage } from './marked-page.ts';
-import { goalLines, openGoals, questionRows } from './task.ts';
+import { taskRows } from './task.ts';
 
 /** The editor's title, its keys and a few lines. */
 const fewestRows = 7;
 
 export interface EditorPanes {
-  readonly text: readonly Row[];
-  readonly task: readonly Row[];
+  readonly words: readonly Row[];
   readonly top: number;
   readonly width: number;
   readonly height: number;
@@ -17,13 +16,7 @@ export interface EditorPanes {
 
 export function editorPanes(model: TerminalModel): EditorPanes {
   const { height, width } = model.state;
-  const most = Math.max(1, height - 1 - fewestRows);
-  const goals = openGoals(model).flatMap((goal) => goalLines(goal, model, false, width - 2));
-  const task = [...rowsFrom(goals), ...questionRows(model)].slice(0, most);
-  const page = model.screen === 'sandbox' ? [] : markedPage(model);
-  // Without checked goals, the text itself is the task.
-  const isInView = model.policy.grading === 'atEnd' || page.length + task.length <= height * 0.5;
-  const text = isInView ? page.slice(0, most) : [];
-  const top = 1 + text.length + task.length;
-  return { text, task, top, width, height: height - top };
+  const words = [...markedPage(model), ...taskRows(model)].slice(-Math.max(1, height - 1 - fewestRows));
+  const top = 1 + words.length;
+  return { words, top, width, height: height - top };
 }

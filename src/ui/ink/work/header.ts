@@ -1,26 +1,26 @@
 /** The first row of the working screen: the title at the left, and the place in the lesson and `help` at the right. */
 
 import { type HeaderItem, headerOf } from '../../tutor/app/views/header.ts';
+import { successOf } from '../../tutor/modes/lesson/to-do.ts';
 import { seriesModeOf } from '../../tutor/modes/practice/practice-view.ts';
 import { cells, clip, neutralise } from '../../words/line.ts';
 import { paintCell } from '../blocks/terminal-lines.ts';
 import { joined, type Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
-import { sceneRows } from './scene.ts';
 import { listed, wordButton } from './words.ts';
 
 /** A narrower header has room only for a lesson's title. */
 const subjectFrom = 120;
 
-/** @param isZoomed  the scene's one row takes the place of the title */
-export function workHeader(model: TerminalModel, isZoomed = false): Row {
+export function workHeader(model: TerminalModel): Row {
   const { items } = headerOf(model);
   const others = items.filter(({ role }) => role !== 'title' && role !== 'subject');
   const help = model.policy.hasHelpInHeader ? [wordButton('help', model)] : [];
-  const right = listed([...others.map((item) => paintItem(item, model)), ...help], model);
+  const success = model.lesson?.isFinished ? successOf(model) : undefined;
+  const ending = success === undefined ? [] : [model.theme.paint('success', ` ${success} `)];
+  const right = listed([...ending, ...others.map((item) => paintItem(item, model)), ...help], model);
   const room = model.state.width - 2 - cells(right.text);
-  const [scene] = isZoomed ? sceneRows(model, { width: room - 2, height: 1 }) : [];
-  const left = scene ?? { text: clip(titleOf(items, model), room - 2) };
+  const left = { text: clip(titleOf(items, model), room - 2) };
   return joined(left, ' '.repeat(Math.max(0, room - cells(left.text))), right);
 }
 

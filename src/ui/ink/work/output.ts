@@ -40,7 +40,7 @@ const watchTitle = /^Every [\d.]+s: /;
 
 /**
  * @param filter    shows only lines that contain these words
- * @param commands  `spaced` sets off each command with an empty row; `solid` lets an audience find it among the output
+ * @param commands  `spaced` sets off each command with an empty row, and shows notes only while it is scrolled; `solid` lets an audience find it among the output
  */
 export function outputOf(
   scrollback: Scrollback,
@@ -56,11 +56,16 @@ export function outputOf(
     return typeof entry === 'string' ? withShortPrompt(entry, theme) : '';
   };
   const wanted = height + scrollback.offset;
+  const hasNotes = filter === '' && (commands !== 'spaced' || scrollback.offset > 0);
   const inSight: number[] = [];
-  for (let index = lines.length - (lines.at(-1) === '' ? 2 : 1); index >= 0 && inSight.length < wanted; index--) {
+  for (
+    let index = lines.length - (lines.at(-1) === '' ? 2 : 1);
+    index >= 0 && inSight.length < Math.max(1, wanted);
+    index--
+  ) {
     const entry = lines[index] ?? '';
-    if (filter !== '' && (typeof entry !== 'string' || !holds(withoutColours(entry), filter))) continue;
-    inSight.push(index);
+    if (typeof entry === 'string' ? filter === '' || holds(withoutColours(entry), filter) : hasNotes)
+      inSight.push(index);
   }
   const fitted = fitLines(lineAt, inSight.reverse(), width, (index) => commandAbove(scrollback, index));
   const all = inSight.flatMap((index) => {
@@ -77,8 +82,9 @@ export function outputOf(
   const offset = Math.max(0, Math.min(scrollback.offset, all.length - height));
   const shown = all.slice(Math.max(0, all.length - offset - height), all.length - offset);
   const hiddenColumns = Math.max(0, ...shown.map((each) => each.hiddenColumns));
-  const firstLine = shown[0]?.firstWhole ?? 0;
-  const above = Math.max(0, firstLine - scrollback.commandAt - 1);
+  const firstLine = shown[0]?.firstWhole ?? (height > 0 ? 0 : lines.length - 1);
+  const isOutput = (line: Note | string) => hasNotes || typeof line === 'string';
+  const above = lines.slice(scrollback.commandAt + 1, firstLine).filter(isOutput).length;
   return { rows: shown.map(({ row }) => row), offset, hiddenColumns, above, firstLine };
 }
 
@@ -114,7 +120,7 @@ function withShortPrompt(line: string, theme: Theme): string {
 
 const drawnNotes = new WeakMap<Note, { readonly width: number; readonly rows: readonly Row[] }>();
 
-function noteRows(note: Note, width: number, theme: Theme): readonly Row[] {
+export function noteRows(note: Note, width: number, theme: Theme): readonly Row[] {
   const known = drawnNotes.get(note);
   if (known?.width === width) return known.rows;
   const output = outputRows(

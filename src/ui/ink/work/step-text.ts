@@ -1,15 +1,12 @@
-/** The text of a step or of an exam's task, in pages that leave room for the scene, some output and what to do now. */
+/** The text of a step or of an exam's task, in pages that leave room for the picture and the shell. */
 
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { markdownOf } from '../../tutor/app/views/next-action.ts';
-import { goalSigns } from '../../tutor/modes/lesson/step-markdown.ts';
-import { projectOf } from '../../tutor/modes/project/project-view.ts';
 import { cells, neutraliseLine, withLead, wrap } from '../../words/line.ts';
 import { button, type Row, rowsFrom } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import type { Theme } from '../theme.ts';
-import { fitsSideBySide } from './layout.ts';
-import { gapRows, pageSizeIn, textWidthOf } from './page-size.ts';
+import { isWide, pageSizeIn } from './layout.ts';
 import {
   asPart,
   markdownRows,
@@ -21,7 +18,8 @@ import {
   spaced,
   splitAfterPage,
 } from './pages.ts';
-import { commandRows, goalLines, keepRows, questionRows } from './task.ts';
+import { expectsPicture, plannedPictureRows } from './picture-place.ts';
+import { taskRows } from './task.ts';
 
 export interface StepPage extends Page {
   /** The page may also use the rows of the scene. */
@@ -52,11 +50,11 @@ const byContent = memoizeLast<readonly StepPage[]>();
 export function stepPages(model: TerminalModel): readonly StepPage[] {
   const { exam, lesson, policy, screen, state, textPage, theme } = model;
   const inputs = [lesson, textPage?.text, exam?.openTask?.task, screen, policy, theme];
-  const settings = [state.width, state.height, state.isLarge, state.language, state.band === 'briefing'];
+  const settings = [state.width, state.height, state.isLarge, state.language];
   return byInputs([...inputs, ...settings], () => {
     const content = contentOf(model);
-    const hasScene = expectsScene(model) && content.fills !== 'screen';
-    const [usual, full] = [pageSizeOf(model, hasScene), pageSizeOf(model, false, content.fills !== 'nothing')];
+    const hasScene = expectsPicture(model) && (content.fills !== 'screen' || isWide(state));
+    const [usual, full] = [pageSizeOf(model, hasScene, content.fills === 'screen'), pageSizeOf(model, false, true)];
     return byContent([JSON.stringify([content, usual, full, hasScene, state.isLarge]), theme], () =>
       pagesOf(content, usual, full, model)
         .map((page) => ({ ...page, isAlone: page.isAlone || !hasScene }))
@@ -70,18 +68,7 @@ export function openPage(model: TerminalModel): StepPage {
   return pages[Math.min(pageIndexOf(model), pages.length - 1)] ?? { rows: [], commands: 0 };
 }
 
-/** The scene stands beside the open page. */
-export function isSideBySide(model: TerminalModel): boolean {
-  const { isAlone, rows } = openPage(model);
-  return hasRoomBeside(model) && !isAlone && rows.length > 0;
-}
-
-/** The drawing at the end of a project needs the whole width. */
-function hasRoomBeside({ lesson, state }: TerminalModel): boolean {
-  return fitsSideBySide(state, lesson?.hasMechanism) && !projectOf(lesson)?.showsStage;
-}
-
-export function pageIndexOf({ exam, state }: TerminalModel): number {
+function pageIndexOf({ exam, state }: TerminalModel): number {
   return exam?.openTask ? state.exam.top : state.reading.page;
 }
 
@@ -104,13 +91,6 @@ function contentOf(model: TerminalModel): Content {
   if (screen === 'sandbox') return nothing;
   const markdown = markdownOf(model);
   if (!lesson) return { ...nothing, markdown, fills: screen === 'textPage' ? 'screen' : 'nothing' };
-  // The goals are the text of an exam's task, and the row above the prompt shows only one of them.
-  if (model.policy.isAfterExam) {
-    const goals = lesson.goals.map((goal) =>
-      goal.state === 'met' ? `- ${goalSigns.met} ${goal.text}` : `- ${goal.text}`,
-    );
-    return { ...nothing, markdown: `${markdown}\n\n${goals.join('\n')}` };
-  }
   if (lesson.kind === 'debrief')
     return {
       ...nothing,
@@ -119,48 +99,28 @@ function contentOf(model: TerminalModel): Content {
       pagesBesideScene: lesson.ticket ? 1 : mostPagesBesideScene,
     };
   const isFirst = lesson.stepIndex === 0;
-  const isBriefing = isFirst || state.band === 'briefing';
-  const { changeLog: changes, summary = '', taskText: task, ticket } = lesson;
-  if (!ticket)
-    return { ...nothing, markdown, task, changes: isBriefing ? changes : [], lead: `**${text.lesson.changeLog}**` };
-  // While the learner works on an incident, its ticket is the header.
-  if (!isBriefing && !hasRoomBeside(model)) return nothing;
-  const fills = hasRoomBeside(model) ? 'nothing' : 'screen';
-  return { markdown: isFirst ? markdown : isBriefing ? summary : '', changes, lead: ticket.task, fills };
+  const { changeLog, summary = '', taskText: task, ticket } = lesson;
+  // `goal` prints the changes again, and a wide window has room for those of an incident.
+  const changes = isFirst || (ticket && isWide(state)) ? changeLog : [];
+  if (!ticket) return { ...nothing, markdown, task, changes, lead: `**${text.lesson.changeLog}**` };
+  return { markdown: isFirst ? markdown : summary, changes, lead: ticket.task, fills: isFirst ? 'screen' : 'nothing' };
 }
 
-/** Does not look at the cluster, so that the page breaks stay the same when the scene changes. */
-function expectsScene({ lesson, policy }: TerminalModel): boolean {
-  return policy.hasScene && (!policy.canSkip || lesson?.isSolved === true || lesson?.kind === 'debrief');
-}
-
-/** @param fillsScreen  the text leaves only one row to the scene and one to the output */
-export function pageSizeOf(model: TerminalModel, hasScene: boolean, fillsScreen = false): PageSize {
+export function pageSizeOf(model: TerminalModel, hasPicture: boolean, fillsScreen = false): PageSize {
   const { lesson, state } = model;
-  const width = textWidthOf(state);
-  const commands = lesson?.solution.length ? [] : (lesson?.commands ?? []);
-  const rowsOf = (lines: readonly string[]) => Math.max(1, ...lines.map((line) => commandRows(line, model).length));
-  const isReading = commands.length === 0 && lesson !== undefined && lesson.kind !== 'do';
-  const goal = Math.max(1, ...(lesson?.goals ?? []).map((each) => goalLines(each, model, false, width).length));
-  const wholeScene = hasRoomBeside(model) ? 'beside' : 'below';
-  const shortScene = expectsScene(model) ? 'row' : 'none';
-  const usualOutput = isReading ? 'reading' : 'working';
   return pageSizeIn(state, {
-    scene: hasScene ? wholeScene : shortScene,
-    output: fillsScreen ? 'oneRow' : usualOutput,
-    commandRows: rowsOf(commands),
-    solutionRows: rowsOf(lesson?.solution ?? []),
-    taskRows: keepRows(model).length + questionRows(model).length + goal - 1,
+    pictureRows: hasPicture ? plannedPictureRows(model) : 0,
+    fillsScreen: fillsScreen || lesson?.kind === 'debrief',
+    taskRows: taskRows(model).length,
   });
 }
 
 function pagesOf(content: Content, usual: PageSize, full: PageSize, model: TerminalModel): StepPage[] {
   const { theme } = model;
   const { changes, fills, markdown, pagesBesideScene = 0, task } = content;
-  const size = fills === 'screen' ? full : usual;
-  if (changes.length > 0)
-    return withChanges(content, size, fills === 'nothing' && !hasRoomBeside(model) ? gapRows : 0, model);
-  const pages = pagesBesideScene > 1 ? paginateFromStart(markdown, size, theme) : paginate(markdown, size, theme, task);
+  if (changes.length > 0) return withChanges(content, usual, model);
+  const pages =
+    pagesBesideScene > 1 ? paginateFromStart(markdown, usual, theme) : paginate(markdown, usual, theme, task);
   if (fills !== 'laterPages' || pages.length <= pagesBesideScene) return pages;
   const isOnePage = paginate(markdown, full, theme).length === 1;
   const [first, rest] = isOnePage ? ['', markdown] : splitAfterPage(markdown, usual, theme);
@@ -170,11 +130,10 @@ function pagesOf(content: Content, usual: PageSize, full: PageSize, model: Termi
   ];
 }
 
-/** The changes follow the text: on its last page if they fit there, or else on a page of their own. @param spare  rows to leave free there */
+/** The changes follow the text: on its last page if they fit there, or else on a page of their own. */
 function withChanges(
   { changes, lead, markdown, task }: Content,
   size: PageSize,
-  spare: number,
   { text, theme }: TerminalModel,
 ): StepPage[] {
   const open = { ...size, lastRows: size.rows };
@@ -185,7 +144,7 @@ function withChanges(
   const pages = paginate(markdown, open, theme, task).filter(({ rows }) => rows.length > 0);
   const last = pages.at(-1);
   const together = [...(last ? [...last.rows, { text: '' }] : []), ...items.flat()];
-  if (together.length <= size.lastRows - spare)
+  if (together.length <= size.lastRows)
     return [...pages.slice(0, -1), { rows: together, commands: last?.commands ?? 0 }];
   const moreRow = (count: number) =>
     button(theme.paint('key', text.lesson.laterChanges(count)), { kind: 'key', name: 'enter' });

@@ -1,41 +1,40 @@
-/** The rows of a step's task: its question, its goals, its next command, and the sentence to keep. */
+/** The rows of a step's task: its question and its goals. */
 
 import type { Action } from '../../tutor/app/views/action.ts';
 import { goalSigns } from '../../tutor/modes/lesson/step-markdown.ts';
 import { statusOf, usualQuestion } from '../../tutor/modes/lesson/to-do.ts';
 import { splitQuestion } from '../../tutor/modes/lesson/view/sentences.ts';
 import type { GoalView } from '../../tutor/modes/lesson/view/task-view.ts';
-import { firstLineOf } from '../../tutor/prompt/shell/long-commands.ts';
-import { cells, neutralise, withLead, wrap } from '../../words/line.ts';
+import { cells, clip, withLead, wrap } from '../../words/line.ts';
 import { literal } from '../../words/markdown.ts';
 import { composeMarkdown, inlineLines } from '../../words/markdown-lines.ts';
-import { type Row, rowsFrom } from '../rows.ts';
+import { button, type Row, rowsFrom, toHeight } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
-import { isHigh } from './layout.ts';
+import type { Theme } from '../theme.ts';
+import { textWidthOf } from './layout.ts';
 
 const goalStyles = { open: 'bold', holding: 'warn', kept: 'dim', met: 'good' } as const;
+/** A finding has its rows also while it is short or gone, so that nothing below it moves. `goal` prints a longer one whole. */
+const findingRows = 2;
+/** The aims take at most this share of the window's height. */
+const shareOfAims = 1 / 6;
 
 /** Markdown after a sign, with the following rows indented to match. */
-export function hanging(sign: string, markdown: string, { state, theme }: TerminalModel, click?: Action): Row[] {
-  return rowsFrom(withLead(sign, composeMarkdown(markdown, state.width - 2 - cells(sign), theme)), click);
+export function hanging(sign: string, markdown: string, width: number, theme: Theme, click?: Action): Row[] {
+  return rowsFrom(withLead(sign, composeMarkdown(markdown, width - cells(sign), theme)), click);
 }
 
-/** @returns the row that offers a command, or several for a long one; of a here-document only the first line */
-export function commandRows(command: string, { state, text, theme }: TerminalModel): Row[] {
-  const lead = `${text.prompt.enter} ▸ `;
-  const lines = wrap(neutralise(firstLineOf(command)), state.width - 2 - cells(lead));
-  const code = lines.map((line) => theme.paint('code', line));
-  return rowsFrom(withLead(theme.paint('key', lead), code), { kind: 'line', line: command });
+export function taskRows(model: TerminalModel): Row[] {
+  return [...keepRows(model), ...questionRows(model), ...goalRows(model)];
 }
 
-export function keepRows(model: TerminalModel): Row[] {
-  const { lesson, theme } = model;
+function keepRows({ lesson, state, theme }: TerminalModel): Row[] {
   if (!lesson?.isFinished || lesson.keep === '') return [];
-  return hanging(`${theme.paint('good', '→')} `, `**${lesson.keep.replaceAll('**', '')}**`, model);
+  return hanging(`${theme.paint('good', '→')} `, `**${lesson.keep.replaceAll('**', '')}**`, textWidthOf(state), theme);
 }
 
 /** The question of a step, or the choices at the end of a page of text. */
-export function questionRows(model: TerminalModel): Row[] {
+function questionRows(model: TerminalModel): Row[] {
   const { lesson, textPage, theme } = model;
   if (textPage?.choices) {
     const { options, question } = textPage.choices;
@@ -62,15 +61,15 @@ export function questionRows(model: TerminalModel): Row[] {
 function numberedRows(
   asked: string,
   options: readonly [sign: string, markdown: string][],
-  model: TerminalModel,
+  { state, theme }: TerminalModel,
 ): Row[] {
-  const { theme } = model;
+  const width = textWidthOf(state);
   return [
-    ...hanging('', asked, model).map(({ text }) => ({ text: theme.paint('bold', text) })),
+    ...hanging('', asked, width, theme).map(({ text }) => ({ text: theme.paint('bold', text) })),
     ...options.flatMap(([sign, text], index) => {
       const how = String(index + 1);
       const click: Action = { kind: 'command', command: 'answer', how };
-      return hanging(`${sign} ${theme.paint('key', how)}  `, text, model, click);
+      return hanging(`${sign} ${theme.paint('key', how)}  `, text, width, theme, click);
     }),
   ];
 }
@@ -86,33 +85,36 @@ export function openGoals({ lesson }: TerminalModel): GoalView[] {
   return [...new Set([...checked, ...open.filter(needsWork), ...open])];
 }
 
-/** The goals in their order. Those that have been true from the start are listed only in a high window. */
-export function checklistOf({ lesson, state }: TerminalModel): readonly GoalView[] {
-  return (lesson?.goals ?? []).filter((goal) => goal.state !== 'kept' || isHigh(state));
+/** A goal is an aim, and the first open one also has its finding. If there are too many, the open ones are shown and the others counted. */
+function goalRows(model: TerminalModel): Row[] {
+  const { lesson, state, text, theme } = model;
+  const goals = lesson?.goals ?? [];
+  if (goals.length === 0) return [];
+  const aims = new Map(goals.map((goal) => [goal, aimLines(goal, model)]));
+  const heightOf = (some: readonly GoalView[]) => some.flatMap((goal) => aims.get(goal) ?? []).length;
+  const longest = Math.max(...goals.map((goal) => heightOf([goal])));
+  const room = Math.min(heightOf(goals), Math.max(longest + 1, Math.floor(state.height * shareOfAims)));
+  const open = openGoals(model);
+  const shown = [...new Set([...open, ...goals])];
+  while (heightOf(shown) + Number(shown.length < goals.length) > room) shown.pop();
+  const lines = goals
+    .filter((goal) => shown.includes(goal))
+    .flatMap((goal) => [...(aims.get(goal) ?? []), ...(goal === open[0] ? findingLines(goal, model) : [])]);
+  const more = `  ${theme.paint('dim', text.lesson.moreGoals(goals.length - shown.length))}`;
+  const others = shown.length < goals.length ? [button(more, { kind: 'command', command: 'goal' })] : [];
+  return toHeight([...rowsFrom(lines), ...others], room + findingRows);
 }
 
-/** @returns the goal after its sign, and what is found instead; in one line unless a width is given */
-export function goalLines(goal: GoalView, model: TerminalModel, hasStatus: boolean, width = Number.POSITIVE_INFINITY) {
-  const { theme } = model;
-  const status = hasStatus ? shortStatus(goal, model) : '';
+function aimLines(goal: GoalView, { state, text, theme }: TerminalModel): string[] {
   const sign = theme.paint(goalStyles[goal.state], goalSigns[goal.state]);
-  // Every incident has the same goals, so their first clause is enough beside a finding.
-  const sentence = goal.text.replace(model.lesson?.ticket && status !== '' ? /[,:].*|\.$/ : /\.$/, '');
-  const lines = inlineLines(status === '' ? sentence : `${sentence}:`, width - 2, theme);
-  const last = lines.at(-1) ?? '';
-  const dim = (text: string) => theme.paint('dim', text);
-  if (status === '') return withLead(`${sign} `, lines);
-  const fits = cells(last) + 1 + cells(status) <= width - 2;
-  const end = fits ? [`${last} ${dim(status)}`] : [...lines.slice(-1), ...wrap(status, width - 2).map(dim)];
-  return withLead(`${sign} `, [...lines.slice(0, -1), ...end]);
+  const aim = `${text.lesson.aim} ${goal.text.replace(/\.$/, '')}`;
+  return withLead(`${sign} `, inlineLines(aim, textWidthOf(state) - 2, theme));
 }
 
-/** @returns the status as the end of the goal's sentence */
-function shortStatus(goal: GoalView, model: TerminalModel): string {
-  const status = statusOf(goal, model).replace(`${model.text.lesson.now} `, '').replace(/\.$/, '');
-  // After `Eight pods are Ready`, the count of `2 of 8 pods are Ready` says it all.
-  const [, count, lastWord] = /^(\d+ \p{L}+ \d+) [\p{L} ]+ (\p{L}+)$/u.exec(status) ?? [];
-  if (count !== undefined && goal.text.endsWith(` ${lastWord}.`)) return count;
-  const isKind = (word: string) => word in model.text.glossary.explanations;
-  return status.replace(/^\p{Lu}\p{Ll}*(?= )/u, (word) => (isKind(word) ? word : word.toLowerCase()));
+function findingLines(goal: GoalView, model: TerminalModel): string[] {
+  const width = textWidthOf(model.state) - 2;
+  const finding = statusOf(goal, model).replace(/\.$/, '');
+  const [first = '', ...rest] = wrap(finding, width);
+  const lines = finding === '' ? [] : [first, ...(rest.length > 0 ? [clip(rest.join(' '), width)] : [])];
+  return lines.map((line) => `  ${model.theme.paint('dim', line)}`);
 }

@@ -5,8 +5,8 @@ import { footerBindings } from '../../tutor/app/views/keymap.ts';
 import { cells, toWidth } from '../../words/line.ts';
 import { button, joined, type Row, rowsFrom, toHeight } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
-import { outputPaneRows } from '../work/output-pane.ts';
 import { labelMargin, ruleRow } from '../work/rule.ts';
+import { shellRows } from '../work/shell-place.ts';
 import { markWidth } from './compose-tab.ts';
 import { type OpenTab, openTab } from './open-tab.ts';
 import { windowOf } from './tab-lines.ts';
@@ -81,5 +81,5 @@ export function outputBelowXRay(model: TerminalModel, height: number): Row[] {
   const choices = others.map((_, dropped) => others.slice(0, others.length - dropped).join('   '));
   const left = choices.find((keys) => cells(keys + close) + 2 * labelMargin <= width);
   const rule = ruleRow({ left, right: button(close, { kind: 'close' }) }, width, theme);
-  return [rule, ...outputPaneRows(model, height).slice(1)].slice(0, height);
+  return [rule, ...shellRows(model, { width, height }).slice(1)].slice(0, height);
 }

@@ -30,7 +30,7 @@ export function createTutor(options: TutorOptions, view: ViewPort): Tutor {
 
 /** @returns the effects that the statechart emits: they read or change the cluster, the lesson, the shell or files */
 export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedCommand, 'takeCommand'>> {
-  const { exam, folding, lessonList, options, sandbox, view, website, workspaces } = tutor;
+  const { exam, longOutput, lessonList, options, sandbox, view, website, workspaces } = tutor;
   const shell = () => tutor.shell;
   const run = () => tutor.run;
   const project = () => tutor.project;
@@ -39,10 +39,9 @@ export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedComm
     run,
     shell,
     reply: (note) => tutor.announcer.reply(note),
-    hasPageOfChanges: view.hasPageOfChanges === true,
   });
   return {
-    ...attachCommands(tutor, folding, folderOf(options.progressPath), () => tutor.project?.noteAttach()),
+    ...attachCommands(tutor, longOutput, folderOf(options.progressPath), () => tutor.project?.noteAttach()),
     ...clockCommands(tutor, () => tutor.run?.goToGoal()),
     ...editorCommands(tutor, {
       options: () => tutor.options,
@@ -61,7 +60,7 @@ export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedComm
     }),
     ...inLesson,
     ...workCommands(tutor, {
-      folding,
+      longOutput,
       lessonList,
       project,
       shell,
@@ -89,7 +88,7 @@ export function createCommands(tutor: Tutor): Omit<Commands, Exclude<DecidedComm
     ...tutor.replays.commands,
     ...timelineCommands(tutor, () => tutor.shell?.interrupt()),
     ...viewCommands(tutor, {
-      folding,
+      longOutput,
       component: () => tutor.run?.component(),
       meaningOf: (term) => tutor.coach?.meaningOf(term),
     }),

@@ -10,7 +10,7 @@ import type { LessonRun } from '../modes/lesson/open/open-lesson.ts';
 import { commandRunBy } from '../modes/lesson/step.ts';
 import { controlsOf } from '../modes/project/project-view.ts';
 import { endPagedInput, pressInPager, takePaged } from '../prompt/paging.ts';
-import type { Folding } from '../prompt/shell/folding.ts';
+import type { LongOutput } from '../prompt/shell/long-output.ts';
 import { type ShellHost, ShellPane } from '../prompt/shell/shell-pane.ts';
 import { saveWords } from '../saving/save-words.ts';
 import type { Replays } from './commands/slowly.ts';
@@ -22,7 +22,7 @@ export interface PromptParts {
   readonly openShell: () => ShellPane | undefined;
   readonly run: () => LessonRun | undefined;
   readonly coach: Coach | undefined;
-  readonly folding: Folding;
+  readonly longOutput: LongOutput;
   readonly echo: ShellHost['echo'];
   /** False if the medium has no pager, or the lesson plays by itself. */
   readonly hasPager: () => boolean;
@@ -35,8 +35,9 @@ export function openPrompt(
   shell: TutorShell,
   history: readonly string[],
 ): ShellPane {
-  const { coach, folding, openShell, run } = parts;
+  const { coach, longOutput, openShell, run } = parts;
   let clockBefore: ClockView | undefined;
+  let changesBefore = 0;
   /** The step's command that is running. */
   let running: { readonly step: number | undefined; readonly index: number | undefined } | undefined;
 
@@ -110,6 +111,7 @@ export function openPrompt(
       ),
     onRun(line, isTouched) {
       clockBefore = tutor.cluster.clock();
+      changesBefore = tutor.cluster.history.changeCount;
       // The choices come from the lesson's solutions too.
       if (pane.terminal.choices) run()?.noteOffer(line);
       coach?.watchers.commandBegan(line);
@@ -134,7 +136,10 @@ export function openPrompt(
       const index = running?.step === tutor.state.lesson?.stepIndex ? running?.index : undefined;
       if (coach) coach.watchers.commandEnded({ ...ended, index });
       else tutor.refresh();
-      folding.makeRoomForLastCommand();
+      // What a command changes is seen in the picture, and so is what a step tells the learner to watch.
+      const isWatched = index !== undefined && tutor.state.lesson?.isToWatch === true;
+      if (isWatched || tutor.cluster.history.changeCount > changesBefore) longOutput.showPicture();
+      else longOutput.makeRoom();
     },
   });
   return pane;

@@ -28,7 +28,7 @@ import type { TalkActor } from '../modes/talk/talk.machine.ts';
 import { WelcomeWebsite } from '../modes/website/welcome-website.ts';
 import { LessonList } from '../modes/workspaces/lesson-list.ts';
 import { Workspaces } from '../modes/workspaces/workspaces.ts';
-import { Folding } from '../prompt/shell/folding.ts';
+import { LongOutput } from '../prompt/shell/long-output.ts';
 import type { ShellPane } from '../prompt/shell/shell-pane.ts';
 import type { SandboxNotice } from '../saving/clusters/sandbox-saver.ts';
 import { goOnAfterLeaving } from './after-leaving.ts';
@@ -54,19 +54,16 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
   readonly replays: Replays;
   /** Replaces the options during a talk from the list. Its lessons neither read nor write the learner's progress. */
   chosenTalk: TutorOptions | undefined;
-  readonly folding: Folding = new Folding({
+  readonly longOutput: LongOutput = new LongOutput({
     shell: () => this.shell,
     textTurn: () => (this.model().isLoading ? undefined : this.state.textTurn),
-    stepIndex: () => this.state.lesson?.stepIndex,
-    hasRoomFor: (lines) => this.view.hasRoomFor?.(this.model(), lines) !== false,
-    isBriefing: () => this.state.band === 'briefing',
-    endBriefing: () => this.send({ type: 'band.changed', band: 'step' }),
-    redraw: () => this.view.hasRoomFor && this.#dispatch({ type: 'frame.requested' }),
+    isLong: () => this.view.isAnswerLong?.(this.model()) === true,
+    redraw: () => this.#dispatch({ type: 'frame.requested' }),
   });
   readonly noteHost: NoteHost = {
     shell: () => this.shell,
     run: () => this.run,
-    folding: this.folding,
+    longOutput: this.longOutput,
     isOverflowing: () => Boolean(this.view.overflow?.(this.model()).above),
     progress: () => this.options.lessons,
   };
@@ -225,7 +222,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
   }
 
   refresh(): boolean {
-    this.folding.followOutput();
+    if (this.shell?.terminal.isWaiting) this.longOutput.makeRoom();
     const before = this.model();
     const lesson = this.#lessonAfter(before);
     const pages = this.#pagesOf({ ...before, lesson });
@@ -277,7 +274,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
       openShell: () => this.shell,
       run: () => this.run,
       coach: this.coach,
-      folding: this.folding,
+      longOutput: this.longOutput,
       echo: this.view.echo,
       hasPager: () => this.view.hasPager === true && !this.options.isAuto,
       replays: this.replays,
@@ -311,9 +308,9 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
   }
 
   #pagesOf(model: ViewModel): readonly number[] {
-    const { band, height, isLarge, isZoomed, language, bigScreen, width } = model.state;
+    const { height, isLarge, isZoomed, language, bigScreen, width } = model.state;
     const content = [model.screen, model.lesson, model.textPage?.text, model.exam?.openTask?.task, bigScreen, language];
-    return this.#lastPages([...content, width, height, isLarge, isZoomed, band], () => this.view.pages(model));
+    return this.#lastPages([...content, width, height, isLarge, isZoomed], () => this.view.pages(model));
   }
 
   #modelOf(snapshot: TutorSnapshot): ViewModel {

@@ -4,7 +4,7 @@ import type { Preview } from '../../../lessons/texts/preview.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import type { CommandId } from '../../words/command-id.ts';
 import type { TraceTop } from '../live-cluster/trace-scroll.ts';
-import type { Band, MenuKind, Screen, Window } from './screens.ts';
+import type { MenuKind, Screen, Window } from './screens.ts';
 
 /** Makes events of a table from their types to their data; `unknown` stands for no data. */
 export type EventOf<Table, Type extends keyof Table = keyof Table> = {
@@ -25,7 +25,6 @@ export interface CommonViewEvents {
   'language.chosen': { language: Language };
   'printSize.chosen': { isLarge: boolean };
   'zoom.changed': { isZoomed: boolean };
-  'band.changed': { band: Band };
   'mouse.switched': { hasMouse: boolean };
 
   /** The cluster or the shell has changed, so views read them again. */

@@ -4,7 +4,7 @@ import type { Preview } from '../../../lessons/texts/preview.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import type { ClusterProvider } from '../live-cluster/cluster-provider.ts';
 import type { Policy } from './policy.ts';
-import type { ActiveStates, Band, Overlay } from './screens.ts';
+import type { ActiveStates, Overlay } from './screens.ts';
 import { isClusterOverlay } from './screens.ts';
 
 interface Settings {
@@ -24,8 +24,7 @@ interface Settings {
 export interface CommonState extends Settings {
   /** Counts the changes of the cluster and the shell, so that views read them again. */
   readonly frame: number;
-  readonly band: Band;
-  /** Counts how often the learner has turned to a text, or asked for it again. Output from before does not fold that text. */
+  /** Counts how often the learner has turned to a text, or asked for it again. Each time brings back the picture. */
   readonly textTurn: number;
   /** A notice that stays until the next key. */
   readonly message: string;

@@ -41,7 +41,4 @@ export interface ActiveStates {
   readonly isLoading: boolean;
 }
 
-/** What stands above the output in a terminal: the step's text and the scene, and after `goal` also the recent changes. */
-export type Band = 'briefing' | 'step';
-
 export type MenuKind = 'faults' | 'sandbox';

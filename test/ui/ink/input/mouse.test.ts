@@ -8,7 +8,7 @@ const [wheelUp, wheelDown] = ['\x1b[<64;5;5M', '\x1b[<65;5;5M'];
 const clickAt = (row: number, column: number) => `\x1b[<0;${column + 1};${row + 1}M\x1b[<0;${column + 1};${row + 1}m`;
 const opened = ({ tutor }: OpenTutor) => [tutor.model().overlay, tutor.state.partId];
 
-test('on a phone, taps alone lead from the first screen to a solved lesson, and into the X-ray', async () => {
+test('on a phone, taps alone lead from the first screen to a solved lesson, and in a wider window into the X-ray', async () => {
   const app = await openTutor(100);
   onTestFinished(app.close);
   app.resize(44, 40);
@@ -29,6 +29,7 @@ test('on a phone, taps alone lead from the first screen to a solved lesson, and 
   // The second row of a wrapped command.
   await tap('--replicas=3');
   await app.sees('✓ Solved');
+  app.resize(80, 24);
   await tap('web )');
   expect(app.tutor.model()).toMatchObject({ overlay: 'xray', state: { partId: 'service/default/web' } });
 });
@@ -112,8 +113,14 @@ test('the words of the working screen and the entries of the footer are buttons'
   const app = await openStep({ ...fakeLesson, hints: [], commands: [] });
   app.click('hint');
   expect(app.calls).toEqual(['hint']);
-  await app.run('text '.repeat(300));
-  app.click('1 more goal');
+  app.change({
+    goals: Array(3)
+      .fill(fakeLesson.goals)
+      .flat()
+      .map((goal) => ({ ...goal })),
+  });
+  app.resize(120, 24);
+  app.click('3 more goals');
   expect(app.screen()).toContain('• It holds for 10 seconds');
   app.click('help');
   expect(app.tutor.model().window).toBe('help');
@@ -134,7 +141,7 @@ test('the wheel scrolls the output, the help and a list', async () => {
   app.type(wheelUp.repeat(2));
   expect(app.screen()).toContain('↑ 4 lines up');
   expect(app.screen()).not.toContain('echo 8');
-  app.type(wheelUp.repeat(50) + wheelDown.repeat(12));
+  app.type(wheelUp.repeat(50) + wheelDown.repeat(50));
   expect(app.screen()).toContain('you said echo 8');
   await app.run('help');
   app.press('enter');

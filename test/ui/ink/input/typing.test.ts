@@ -62,7 +62,7 @@ test('a digit that answers nothing gets one sentence', async () => {
   const app = await openStep(fakeQuestion);
   await app.run('0');
   await app.run('4');
-  expect(app.screen().match(/The options are 1 to 3\./g)).toHaveLength(2);
+  expect(app.screen().match(/The options are 1 to 3\./g)).toHaveLength(1);
   app.change({ question: undefined });
   await app.run('1');
   expect([app.calls, app.screen()]).toEqual([[], expect.stringContaining('No question is open.')]);

@@ -93,7 +93,7 @@ test('a long title does not touch the number of the step', async () => {
 test('the verdict on an earlier answer does not stand between a question and its options', async () => {
   const verdicts = [{ isPrediction: true, chosen: 'It waits', answer: 'It waits', isRight: true, seen: '' }];
   const app = await openStep({ ...fakeQuestion, text: 'What is missing?', verdicts });
-  expect(app.screen()).toMatch(/✓ As you expected: It waits[^?]*What is missing\?\n +1 /);
+  expect(app.screen()).toMatch(/What is missing\?\n +1 [^✓]*──[^✓]*✓ As you expected: It waits/);
 });
 
 test('a new hint or reply comes into view, also if the output was scrolled', async () => {
@@ -111,9 +111,9 @@ test('a solved lesson is announced on any step, and the goals are in view on a s
   const goal = { text: 'Three pods of `web` are Ready.', detail: '' };
   const app = await openStep({ ...fakeLesson, text: 'Fix it.', goals: [{ ...goal, state: 'open' }], commands: [] });
   app.resize(60, 16);
-  expect(app.screen()).toContain('○ Three pods of web are Ready');
+  expect(app.screen()).toContain('○ Goal: Three pods of web are Ready');
   app.change({ goals: [{ ...goal, state: 'met' }], isStepDone: true, isSolved: true });
-  expect(app.screen()).toMatch(/✓ Solved.*\n Enter ▸ next step/);
+  expect(app.screen()).toMatch(/✓ Solved +Enter ▸ next step/);
   app.change({ ...reading, stepIndex: 0, isSolved: true, stepAfterRepair: 3 });
   expect(app.screen()).toContain('✓ Solved');
 });

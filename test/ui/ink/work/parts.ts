@@ -1,24 +1,25 @@
-/** The parts of the working screen, as its components select them. */
+/** The places of the working screen, as its components select them. */
 import type { Row } from '../../../../src/ui/ink/rows.ts';
 import type { TerminalModel } from '../../../../src/ui/ink/terminal-model.ts';
-import { pageIn } from '../../../../src/ui/ink/work/folded-page.ts';
-import { edgeOf, outputPaneRows } from '../../../../src/ui/ink/work/output-pane.ts';
-import { sceneRows } from '../../../../src/ui/ink/work/scene.ts';
-import { toDoRows } from '../../../../src/ui/ink/work/to-do.ts';
+import { actionRows } from '../../../../src/ui/ink/work/action.ts';
+import { wordsIn } from '../../../../src/ui/ink/work/lesson-words.ts';
+import { pictureRows } from '../../../../src/ui/ink/work/picture.ts';
+import { shellRows } from '../../../../src/ui/ink/work/shell-place.ts';
 import { inputRows, workLayout } from '../../../../src/ui/ink/work/work-layout.ts';
 import { withoutColours } from '../../../../src/ui/words/line.ts';
 
 const plain = (rows: readonly Row[]) => rows.map(({ text }) => withoutColours(text).trimEnd());
 
-/** @returns lines without colours; `output` and `toDo` begin with their rule */
+/** @returns lines without colours; `shell` begins with its rule, and ends with the remark */
 export function partsOf(model: TerminalModel) {
   const layout = workLayout(model);
+  const { action, isPictureAway, picture, prompt, shell, words } = layout;
   return {
     layout,
-    text: plain(pageIn(model, layout.text.rows)),
-    scene: plain(sceneRows(model, { width: layout.width - layout.scene.left, height: layout.scene.room })),
-    output: plain(outputPaneRows(model, layout.output, edgeOf(layout))),
-    toDo: plain(toDoRows(model, layout.isBrief).slice(-layout.toDo)),
-    prompt: plain(inputRows(model, layout.prompt)),
+    picture: plain(pictureRows(model, picture)),
+    words: plain(wordsIn(model, words.height)),
+    shell: plain(shellRows(model, shell)),
+    action: plain(actionRows(model, action.width, isPictureAway).slice(-action.height)),
+    prompt: plain(inputRows(model, prompt.width, prompt.height)),
   };
 }

@@ -1,11 +1,13 @@
-/** Checks that what to do now stands whole above the prompt, at every size and in both languages. */
+/** Checks that what to do now stands whole on the screen, at every size and in both languages. */
+
 import { expect } from 'vitest';
 import type { TerminalModel } from '../../../../src/ui/ink/terminal-model.ts';
+import { wordsRows } from '../../../../src/ui/ink/work/lesson-words.ts';
+import { markedPage } from '../../../../src/ui/ink/work/marked-page.ts';
 import { openPage, pageSizeOf } from '../../../../src/ui/ink/work/step-text.ts';
 import { openGoals } from '../../../../src/ui/ink/work/task.ts';
 import { commandOnOffer, isLastPage } from '../../../../src/ui/tutor/modes/lesson/step.ts';
 import { splitQuestion } from '../../../../src/ui/tutor/modes/lesson/view/sentences.ts';
-import { latestOutputOf } from '../../../../src/ui/tutor/prompt/shell/folding.ts';
 import { cells, withoutColours } from '../../../../src/ui/words/line.ts';
 import { composeMarkdown } from '../../../../src/ui/words/markdown-lines.ts';
 import type { OpenTutor } from '../open-tutor.ts';
@@ -23,47 +25,41 @@ const letters = (text: string) => withoutColours(text).replace(/\s/g, '');
 const lettersOf = (rows: readonly string[]) => letters(rows.join(''));
 /** A command stands after `$`, a tick, an arrow or nothing, and each row of a comment after `#`. */
 const withoutSigns = (text: string) => text.replace(/[$✓▸┃#]/g, '');
-/** A goal that must keep to one row is cut, but not before this many letters. */
-const leastOfGoal = 40;
 const rendered = (markdown: string, { theme }: TerminalModel, width = 10_000) =>
   letters(composeMarkdown(markdown, width, theme).join(''));
 
 /** @returns what must be pinned, from the lesson's data */
-function mustBePinned(model: TerminalModel, isBrief: boolean): string[] {
+function mustBePinned(model: TerminalModel): string[] {
   const { lesson, state, step, terminal } = model;
   // A here-document is offered by its first line.
   const [offered = ''] = (commandOnOffer(model) ?? '?').split('\n');
   const command = step === 'command' && terminal?.editor.line === '' ? [letters(offered)] : [];
   if (!lesson || !isLastPage(state)) return [...command, 'Enter▸'];
-  const isAsked = lesson.stepAfterRepair === undefined && (!isBrief || lesson.question?.isOpen);
+  const isAsked = lesson.stepAfterRepair === undefined;
   const question = isAsked ? lesson.question : undefined;
   const markdown = [
-    ...lesson.goals.map(({ reason }) => reason ?? ''),
+    ...(state.message === '' ? lesson.goals.map(({ reason }) => reason ?? '') : []),
     ...(question ? [splitQuestion(lesson.text)[1], ...question.options.map(({ text }) => text)] : []),
-    lesson.isFinished && !isBrief ? lesson.keep : '',
+    lesson.isFinished ? lesson.keep : '',
   ];
   const open = step === 'task' || step === 'waiting' ? openGoals(model) : [];
   const goals = open.map(({ text }) => rendered(text.replace(/\.$/, ''), model));
-  const shownOfGoals = isBrief ? goals.slice(0, 1).map((goal) => goal.slice(0, leastOfGoal)) : goals;
-  return [...command, ...shownOfGoals, ...markdown.map((text) => rendered(text, model))];
+  return [...command, ...goals.slice(0, 1), ...markdown.map((text) => rendered(text, model))];
 }
 
 /** @param frame  what Ink has made of the parts; without it, their own rows are checked */
 function expectPinned({ app }: OpenTutor, frame?: readonly string[]): void {
   const model = app.model();
   const { height, width } = model.state;
-  const { layout, output, prompt, scene, text, toDo } = partsOf(model);
-  const all = [...text, ...scene, ...output, ...toDo, ...prompt];
+  const { action, layout, picture, prompt, shell, words } = partsOf(model);
+  const all = [...picture, ...words, ...shell, ...action, ...prompt];
   const where = `${width}×${height} ${model.state.language}:\n${all.join('\n')}`;
-  expect(1 + layout.band + output.length + toDo.length + prompt.length, where).toBe(height);
-  expect(Math.max(...all.map(cells)), where).toBeLessThanOrEqual(width - 2);
-  const shown = lettersOf(frame?.slice(-prompt.length - toDo.length, -prompt.length) ?? toDo);
-  for (const wanted of mustBePinned(model, layout.isBrief)) expect(shown, where).toContain(wanted);
-  // Only what the learner has brought on takes rows from the scene or the text: output, a solution, or a fix that does not count.
-  const { lesson } = model;
-  const isCrowded = lesson?.solution.length || lesson?.goals.some(({ reason }) => reason) || prompt.length > 1;
-  const hasOutput = latestOutputOf(model.terminal?.scrollback, model.state.textTurn).length > 0;
-  if (height >= 24 && !hasOutput && !isCrowded) expect(layout.cut, where).toBeUndefined();
+  expect(layout.shell.top + shell.length + action.length + prompt.length, where).toBe(height);
+  expect(Math.max(...[...picture, ...words].map(cells)), where).toBeLessThanOrEqual(layout.words.width);
+  expect(Math.max(...[...shell, ...action, ...prompt].map(cells)), where).toBeLessThanOrEqual(layout.shell.width);
+  const shown = lettersOf(frame ?? all);
+  for (const wanted of mustBePinned(model)) expect(shown, where).toContain(wanted);
+  if (height >= 24) expect(words, where).toHaveLength(wordsRows(model).length);
 }
 
 /** The pages of a step, as the screen shows them one after the other, are its whole text. */
@@ -72,8 +68,7 @@ function expectWholeText({ tutor, app }: OpenTutor): void {
   if (!lesson) return;
   const pages = reading.pages.map((_, page) => {
     tutor.send({ type: 'page.turned', page });
-    tutor.send({ type: 'zoom.changed', isZoomed: false });
-    return lettersOf(partsOf(app.model()).text);
+    return lettersOf(markedPage(app.model()).map(({ text }) => text));
   });
   // A comment that does not fit stands above its code.
   const { width: textWidth } = pageSizeOf(app.model(), !openPage(app.model()).isAlone);
@@ -94,7 +89,7 @@ function expectWholeText({ tutor, app }: OpenTutor): void {
  */
 export function expectWholeScreen(played: OpenTutor, frame: readonly string[], isNewStep: boolean): void {
   const { tutor } = played;
-  const { band, language: spoken, reading } = tutor.state;
+  const { language: spoken, reading } = tutor.state;
   expectPinned(played, frame);
   for (const language of ['en', 'es'] as const)
     for (const size of sizes) {
@@ -106,5 +101,4 @@ export function expectWholeScreen(played: OpenTutor, frame: readonly string[], i
   tutor.send({ type: 'language.chosen', language: spoken });
   tutor.send({ type: 'terminal.resized', width: 80, height: 24 });
   tutor.send({ type: 'page.turned', page: reading.page });
-  tutor.send({ type: 'band.changed', band });
 }

@@ -2,19 +2,11 @@
 import { Box } from 'ink';
 import { cleanup, render } from 'ink-testing-library';
 import type { ReactNode } from 'react';
-import { afterEach, describe, expect, test, vi } from 'vitest';
-import {
-  Band,
-  Output,
-  Prompt,
-  SceneView,
-  StepText,
-  ToDo,
-  WorkHeader,
-} from '../../../../src/ui/ink/components/work.tsx';
+import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { NextAction, Picture, Prompt, Shell, Words, WorkHeader } from '../../../../src/ui/ink/components/work.tsx';
 import { AppContext } from '../../../../src/ui/ink/hooks/use-model.ts';
 import { WorkScreen } from '../../../../src/ui/ink/screens/work-screen.tsx';
-import { sceneRows } from '../../../../src/ui/ink/work/scene.ts';
+import { pictureRows } from '../../../../src/ui/ink/work/picture.ts';
 import { noAttention } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
 import type { Scene } from '../../../../src/ui/pictures/scene/scene.ts';
 import type { LessonView } from '../../../../src/ui/tutor/modes/lesson/view/step-view.ts';
@@ -72,8 +64,8 @@ async function open(step: Partial<LessonView> = {}, width = 80, height = 24) {
       const shell = app.tutor.shell;
       shell?.submit('echo');
       await app.settled();
-      if (count > 1) shell?.tell({ tone: 'info', markdown: '', output: Array(count - 1).fill('line') });
-      app.tutor.folding.makeRoomForLastCommand();
+      shell?.addOutput('line\n'.repeat(count - 1));
+      app.tutor.longOutput.makeRoom();
     },
     parts() {
       app.frame();
@@ -96,98 +88,45 @@ function mount(component: ReactNode, { app, tutor }: OpenTutor) {
       .map((row) => row.trimEnd());
 }
 
+type Opened = Awaited<ReturnType<typeof open>>;
+const size = (height: number, width = 78) => ({ height, width });
+
 describe('the components', () => {
-  test('WorkHeader shows the title or the scene, the step, and a clock that does not run as usual', async () => {
+  test('WorkHeader shows the title, the step, and a clock that does not run as usual', async () => {
     const app = await open({}, 60);
     expect(mount(<WorkHeader />, app)()).toEqual(['A Service that leads nowhere                    3/4 · help']);
     await app.run('pause');
-    expect(mount(<WorkHeader isZoomed />, app)()).toEqual([
-      expect.stringMatching(/^[^A]*menu.* ■ paused · 3\/4 · help$/),
-    ]);
+    expect(mount(<WorkHeader />, app)()).toEqual([expect.stringMatching(/^A Service .* ■ paused · 3\/4 · help$/)]);
   });
 
-  test('StepText ticks the commands that have run, and points at the next one', async () => {
+  test('Words ticks the commands that have run, and points at the next one', async () => {
     const text = 'Try:\n\n```sh\n$ ls\n$ pwd\n$ ls\n```';
-    const app = await open({ text, commands: ['ls', 'pwd', 'ls'] });
-    const rows = mount(<StepText height={4} />, app);
+    const app = await open({ text, commands: ['ls', 'pwd', 'ls'], goals: [] });
+    const rows = mount(<Words {...size(4)} />, app);
     expect(rows()).toEqual(['Try:', '  ▸ ls', '    pwd', '    ls']);
     await app.run('ls');
     await vi.waitFor(() => expect(rows()).toEqual(['Try:', '  ✓ ls', '  ▸ pwd', '    ls']));
   });
 
-  test('SceneView draws the scene in its room', async () => {
+  test('Picture draws the scene, and a small window says why it has none', async () => {
     const app = await open();
-    const [whole = [], row] = [9, 1].map((height) => mount(<SceneView height={height} width={78} />, app)());
-    expect([whole.length > 1, whole.length <= 9, row]).toEqual([true, true, [expect.stringContaining('menu')]]);
+    expect(mount(<Picture {...size(8)} />, app)().join('\n')).toMatch(/menu[\s\S]*tea/);
+    app.resize(70, 20);
+    expect(app.parts().picture).toEqual(['The picture needs a window of 80×24.']);
   });
 
-  test('Band puts the text and the scene side by side where each gets 78 columns', async () => {
-    const app = await open({}, 161, 36);
-    const { layout } = app.parts();
-    const rows = mount(<Band {...layout} width={98} />, app)();
-    expect(rows.map((row) => row.indexOf('│'))).toEqual(Array(layout.band).fill(79));
-    expect([rows[1]?.slice(0, 10), layout.width - layout.scene.left]).toEqual(['Repair it.', 78]);
-    app.resize(160, 36);
-    expect(app.parts().layout.scene.left).toBe(0);
-  });
-
-  test('Output counts the lines that are out of sight, and sets off each command', async () => {
+  test('Shell counts the lines that are out of sight, and sets off each command', async () => {
     const app = await open({}, 40);
     await app.run('x'.repeat(29));
     await app.print(1);
-    expect(mount(<Output height={5} />, app)().slice(1)).toEqual([
+    expect(mount(<Shell {...size(5, 38)} />, app)().slice(1)).toEqual([
       `you said ${'x'.repeat(29)}`,
       '',
       'laptop:~$ echo',
       'you said echo',
     ]);
     app.tutor.shell?.tell({ tone: 'info', markdown: 'Noted.' });
-    expect(mount(<Output height={2} />, app)()).toEqual(['────────────── ↑ 1 more line · PgUp ──', '▌ Noted.']);
-  });
-
-  test('ToDo lists the goals and ticks them, and its short form has the first open one', async () => {
-    const app = await open({ goals: [goal('Met.', '', 'met'), goal('Kept.', '', 'kept'), ...task.goals] }, 60);
-    const list = [
-      '✓ Met',
-      '○ Eight pods are Ready: 2 of 8',
-      '○ The site answers: nobody answers                    hint',
-    ];
-    expect(app.parts().toDo).toEqual(['─'.repeat(58), ...list]);
-    expect(mount(<ToDo height={2} isBrief />, app)()).toEqual([
-      '─'.repeat(58),
-      '○ Eight pods are Ready: 2 of 8          1 more goal · hint',
-    ]);
-    app.resize(60, 35);
-    expect(app.parts().toDo.slice(1)).toEqual(list.toSpliced(1, 0, '= Kept'));
-  });
-
-  test('ToDo puts a finding on the rule instead of growing, wraps a longer one, and says none twice', async () => {
-    const [text, finding] = ['The site answers every visitor.', 'Service web selects no pods at all.'];
-    const app = await open({ goals: [goal(text, finding), goal('It is up.', finding)] }, 60);
-    expect(app.parts().toDo).toEqual([
-      '── Now: Service web selects no pods at all. ──────────────',
-      '○ The site answers every visitor',
-      '○ It is up                                            hint',
-    ]);
-    app.change({ goals: [goal(text, 'Service web selects none of the three pods of web.')] });
-    expect(app.parts().toDo.slice(1)).toEqual([
-      '○ The site answers every visitor:',
-      '  Service web selects none of the three pods of web   hint',
-    ]);
-  });
-
-  test('ToDo leaves out a finding that does not fit on the rule, instead of cutting it', async () => {
-    const goals = [goal('The site answers every visitor.', 'Service web selects no pods at all.')];
-    const rows = mount(<ToDo height={2} isBrief={false} />, await open({ goals, commands: ['ls'] }, 50));
-    expect(rows()[0]).toMatch(/^── ○ The site answers every visitor ─+$/);
-  });
-
-  test('ToDo keeps the goal in view while a command is on offer, and shows a message on its rule', async () => {
-    const app = await open({ commands: ['ls'] }, 44);
-    const rows = mount(<ToDo height={2} isBrief />, app);
-    expect(rows()).toEqual(['── ○ Eight pods are Ready: 2 of 8 ────────', 'Enter ▸ ls']);
-    app.tutor.send({ type: 'message.shown', message: 'Saved.' });
-    await vi.waitFor(() => expect(rows()[0]).toMatch(/^── ▲ Saved\. ─+$/));
+    expect(mount(<Shell {...size(2, 38)} />, app)()).toEqual(['────────────── ↑ 1 more line · PgUp ──', '▌ Noted.']);
   });
 
   test('a typed letter draws only Prompt again', async () => {
@@ -196,12 +135,12 @@ describe('the components', () => {
     const { layout } = app.parts();
     // A part is called as a function, so its hooks draw `Counted` again.
     const parts = {
-      header: () => WorkHeader({}),
-      text: () => StepText({ height: layout.text.rows }),
-      scene: () => SceneView({ height: layout.scene.room, width: layout.width }),
-      output: () => Output({ height: layout.output }),
-      toDo: () => ToDo({ height: layout.toDo, isBrief: layout.isBrief }),
-      prompt: () => Prompt({ height: layout.prompt }),
+      header: () => WorkHeader(),
+      picture: () => Picture(layout.picture),
+      words: () => Words(layout.words),
+      shell: () => Shell(layout.shell),
+      action: () => NextAction(layout.action),
+      prompt: () => Prompt(layout.prompt),
     };
     function Counted({ name, part }: { readonly name: string; readonly part: () => ReactNode }) {
       drawn.push(name);
@@ -216,167 +155,171 @@ describe('the components', () => {
   });
 });
 
-describe('at 80×24', () => {
-  const rowsOf = ({ output, scene, text }: ReturnType<typeof partsOf>) => [
-    text.length,
-    scene.length,
-    output.length - 1,
-  ];
-
-  const story = 'It is morning.\n\nSam has left.\n\nGet eight pods Ready.\n\nTake your time.';
-  const taskText = 'Get eight pods Ready.';
-
-  test('a growing output takes the empty rows, then the scene, then the text around the task', async () => {
-    const app = await open({ text: story, taskText });
-    const seen: string[] = [];
-    for (let count = 1; count < 20; count++) {
-      await app.print(count);
-      const { layout, output, scene, text } = app.parts();
-      seen.push(`${text.filter(Boolean).length} sentences, ${scene.length > 1 ? 'scene' : 'row'}`);
-      expect(text).toContain('┃ Get eight pods Ready.');
-      if (text.length > 1) expect(output.length - 1).toBeGreaterThan(count);
-      if (layout.cut === 'text')
-        expect([output[0], output.includes('')]).toEqual([expect.stringContaining('whole text: goal'), false]);
-    }
-    expect([...new Set(seen)]).toEqual([
-      '4 sentences, scene',
-      ...[4, 3, 2, 1].map((count) => `${count} sentences, row`),
+describe('the goals', () => {
+  test('each is an aim, and only the first open one has its finding', async () => {
+    const app = await open({ goals: [goal('Met.', '', 'met'), goal('Kept.', '', 'kept'), ...task.goals] });
+    expect(app.parts().words).toEqual([
+      'Repair it.',
+      '✓ Goal: Met',
+      '= Goal: Kept',
+      '○ Goal: Eight pods are Ready',
+      '  Now: 2 of 8 pods are Ready',
+      '○ Goal: The site answers',
+      '',
     ]);
-    expect(app.screen()).toContain(task.title);
   });
 
-  test('a running command moves nothing at first, and then its room only grows', async () => {
-    const app = await open();
-    await app.print(30);
-    const shell = app.tutor.shell!;
-    const sceneAfter = (output: string) => {
-      shell.addOutput(`\x1b[2J${output}`);
-      app.tutor.refresh();
-      return app.parts().layout.scene.room > 1;
-    };
-    shell.terminal.isBusy = true;
-    expect(sceneAfter('line\n')).toBe(false);
-    shell.terminal.isWaiting = true;
-    expect(['line\n', 'line\n'.repeat(30), ''].map(sceneAfter)).toEqual([true, false, false]);
+  test('a finding that grows or goes moves nothing', async () => {
+    const app = await open({ goals: [goal('Up.', 'No.')] });
+    const { layout } = app.parts();
+    for (const changed of [goal('Up.', 'word '.repeat(60)), goal('Up.', '', 'met')]) {
+      app.change({ goals: [changed] });
+      expect(app.parts().layout).toEqual(layout);
+    }
   });
 
-  test('after `map`, a long output leaves the scene and the task', async () => {
-    const app = await open({ text: story, taskText });
-    await app.run('map');
-    await app.print(30);
-    expect([app.parts().text, app.parts().scene.length > 1]).toEqual([['┃ Get eight pods Ready.'], true]);
-  });
-
-  test('a step that names no task keeps its last paragraph, whichever words its goals have', async () => {
-    const app = await open({ text: story });
-    await app.print(30);
-    expect(app.parts().text).toEqual(['Take your time.']);
-  });
-
-  test('a log that goes on says so, and a large screen shows all of it', async () => {
-    const changeLog = Array.from({ length: 14 }, (_, minute) => `09:${10 + minute} a change`);
-    const app = await open({ stepIndex: 0, changeLog });
-    app.press('enter');
-    expect(app.parts().text.slice(-2)).toEqual([changeLog[7], '↓ 6 later changes · Enter']);
-    app.resize(170, 45);
-    expect(app.parts().text).toEqual(['Repair it.', '', 'Recent changes', ...changeLog]);
-  });
-
-  test.each<[string, (app: Awaited<ReturnType<typeof open>>) => unknown]>([
-    ['the next step', (app) => app.change({ stepIndex: 3 })],
-    ['a short output', (app) => app.print(1)],
-    ['a higher window', (app) => app.resize(80, 50)],
-    ['goal', (app) => app.run('goal')],
-    ['Ctrl-L', (app) => app.press('ctrl+l')],
-    ['map', (app) => app.run('map')],
-  ])('the scene comes back with %s', async (_name, unfold) => {
-    const app = await open();
-    await app.print(30);
-    app.change({ goals: task.goals.slice(1) });
-    expect(rowsOf(app.parts())).toEqual([1, 1, 17]);
-    await unfold(app);
-    expect([app.parts().text[0], app.parts().scene.length > 1]).toEqual(['Repair it.', true]);
-  });
-
-  test('a hint that does not fit folds the screen, and a note that comes with a step does not', async () => {
-    const app = await open();
-    app.change({ stepIndex: 3, hints: ['text '.repeat(200)] });
-    expect(app.parts().layout.cut).toBeUndefined();
-    app.change({ hints: ['other '.repeat(300)] });
-    expect(app.parts().layout.cut).toBe('scene');
-  });
-
-  test('an open question keeps its options on a folded screen, and an answered one gives them up', async () => {
-    const app = await open({ ...fakeQuestion, commands: [] });
-    await app.print(30);
-    expect(app.parts().toDo.join('\n')).toMatch(/wrong\?\n +1 .*\n +2 .*\n +3 .*\nType 1–3/);
-    app.change({ question: { ...fakeQuestion.question!, chosen: 'dns', isOpen: false } });
-    expect(rowsOf(app.parts())).toEqual([0, 1, 18]);
-  });
-
-  test("a question keeps the output of its step's commands in sight, or says how to reach it", async () => {
-    const app = await open({ ...fakeQuestion, commands: ['echo'] });
-    for (const count of [5, 6]) await app.print(count);
-    expect(app.parts().output.filter((row) => row.endsWith('$ echo'))).toHaveLength(2);
-    expect(app.parts().output[0]).toMatch(/^── larger picture: goal ─+$/);
-    await app.print(3);
-    expect([app.parts().scene, app.parts().output[0]]).toEqual([[], expect.stringMatching(/↑ \d more lines · PgUp/)]);
-  });
-
-  test('a question without commands takes rows of the scene for the output before it, and none of the text', async () => {
-    const app = await open({ stepIndex: 0 });
-    await app.print(30);
-    const question = { ...fakeQuestion.question!, seen: '' };
-    app.change({ ...fakeQuestion, text: `${story}\n\nWhy?`, question, commands: [] });
-    const { output, scene, text } = app.parts();
-    expect([text.at(-1), scene.length]).toEqual(['Take your time.', 1]);
-    expect(output[0]).toMatch(/larger picture: map .* more lines · PgUp/);
-  });
-
-  test('the recent changes are a page of the first step, and `goal` shows them again', async () => {
-    const changeLog = Array.from({ length: 7 }, (_, minute) => `09:0${minute} a change`);
-    const app = await open({ stepIndex: 0, changeLog });
-    expect(app.parts().toDo.join('\n')).toMatch(/○ Eight pods .*\n.* Enter ▸ recent changes$/);
-    app.press('enter');
-    expect(app.parts().text).toEqual(['Recent changes', ...changeLog]);
-    app.change({ stepIndex: 1 });
-    expect(app.screen()).not.toContain('a change');
-    await app.run('goal');
-    app.press('enter');
-    expect(app.parts().text).toEqual(['Recent changes', ...changeLog]);
-    expect(app.parts().output.join('\n')).not.toContain('a change');
-  });
-
-  test('the sandbox folds too, and offers its words', async () => {
-    const app = openFake({ isSandbox: true });
-    await app.run('text '.repeat(200));
-    app.frame();
-    const parts = partsOf(app.app.model());
-    expect([parts.layout.isBrief, parts.output.length - 1]).toEqual([true, 19 - parts.layout.band]);
-    expect(parts.toDo.at(-1)).toMatch(/ faults · menu · map · undo$/);
+  test('of too many, the open ones are shown and the others are counted', async () => {
+    const met = ['A.', 'B.', 'C.', 'D.'].map((text) => goal(text, '', 'met'));
+    const app = await open({ goals: [...met, ...task.goals] });
+    expect(app.parts().words.join('\n')).toMatch(/Eight pods.*\n.*Now.*\n.*The site answers\n {2}3 more goals/);
   });
 });
 
-test.each([
-  [120, 35],
-  [170, 45],
-])('at %i×%i a page holds more text, a long output folds it, and `zoom` takes all rows', async (width, height) => {
-  const app = await open({ text: 'A long sentence of the text. '.repeat(7).concat('\n\n').repeat(3) }, width, height);
-  expect([app.parts().text.length, app.tutor.state.reading.pages.length]).toEqual([11, 1]);
+describe('the one voice', () => {
+  test('a remark stands above the prompt, the next line takes it away, and scrolling finds it', async () => {
+    const app = await open();
+    app.change({ hints: ['Look at the selector.'] });
+    expect(app.parts().shell.at(-1)).toBe('▌ Hint: Look at the selector.');
+    app.press('enter');
+    expect(app.screen()).toContain('Look at the selector.');
+    await app.print(1);
+    expect(app.screen()).not.toContain('Look at the selector.');
+    app.tutor.shell?.scrollTo(1);
+    expect(app.screen()).toContain('Look at the selector.');
+  });
+
+  test('a notice replaces the remark, and stands in no rule', async () => {
+    const app = await open();
+    app.change({ hints: ['Look at the selector.'] });
+    app.tutor.send({ type: 'message.shown', message: 'Saved.' });
+    expect(app.parts().shell.filter(Boolean)).toEqual(['─'.repeat(78), '▲ Saved.']);
+  });
+});
+
+describe('at 80×24', () => {
+  const placesOf = (app: Opened) => {
+    const { layout, picture, words } = app.parts();
+    return [picture, words, layout.words.top, layout.shell.top];
+  };
+
+  test('a growing output moves nothing until it puts the picture away whole', async () => {
+    const app = await open();
+    const [before, { layout, words }] = [placesOf(app), app.parts()];
+    for (let count = 1; count < layout.shell.height; count++) {
+      await app.print(count);
+      expect(placesOf(app)).toEqual(before);
+    }
+    for (const count of [layout.shell.height, 30, 1]) {
+      await app.print(count);
+      expect(placesOf(app)).toEqual([[], words, 1, words.length + 2]);
+    }
+    expect(app.parts().action).toEqual([expect.stringMatching(/ Esc ▸ show the picture · hint$/)]);
+  });
+
+  test.each<[string, (app: Opened) => unknown]>([
+    ['Esc', (app) => app.press('esc')],
+    ['the next step', (app) => app.change({ stepIndex: 3 })],
+    ['a higher window', (app) => app.resize(80, 50)],
+    ['a wider window', (app) => app.resize(161, 24)],
+    ['Ctrl-L', (app) => app.press('ctrl+l')],
+    ['map', (app) => app.run('map')],
+    [
+      'a command that changes the cluster',
+      (app) => {
+        let count = 0;
+        Object.defineProperty(app.tutor.cluster.history, 'changeCount', { get: () => count++, configurable: true });
+        onTestFinished(() => void Object.defineProperty(app.tutor.cluster.history, 'changeCount', { value: 0 }));
+        return app.run('change');
+      },
+    ],
+  ])('the picture comes back with %s', async (_name, bringBack) => {
+    const app = await open();
+    await app.print(30);
+    app.change({ goals: task.goals.slice(1) });
+    expect(app.parts().picture).toEqual([]);
+    await bringBack(app);
+    expect([app.parts().words[0], app.parts().picture.length > 1]).toEqual(['Repair it.', true]);
+  });
+
+  test.each([true, false])(
+    "a step that says to watch (%s) keeps its picture beside its command's output",
+    async (isToWatch) => {
+      const line = 'word '.repeat(200).replace('word', 'echo').trim();
+      const app = await open({ commands: [line], isToWatch });
+      await app.run(line);
+      expect(app.parts().layout.isPictureAway).toBe(!isToWatch);
+    },
+  );
+
+  test('a hint that does not fit puts the picture away, and a note that comes with a step does not', async () => {
+    const app = await open();
+    app.change({ stepIndex: 3, hints: ['text '.repeat(200)] });
+    expect(app.parts().layout.isPictureAway).toBe(false);
+    app.change({ hints: ['other '.repeat(300)] });
+    expect(app.parts().layout.isPictureAway).toBe(true);
+  });
+
+  test("a question keeps its options and the output of its step's commands in sight, or says how to reach it", async () => {
+    const app = await open({ ...fakeQuestion, commands: ['echo'] });
+    for (const count of [3, 3]) await app.print(count);
+    expect(app.parts().shell.filter((row) => row.endsWith('$ echo'))).toHaveLength(2);
+    await app.print(9);
+    expect(app.parts().shell[0]).toMatch(/↑ \d more lines · PgUp/);
+    expect(app.parts().words.join('\n')).toMatch(/wrong\?\n +1 .*\n +2 .*\n +3 .*/);
+  });
+
+  test('the recent changes are pages of the first step, and `goal` prints them again', async () => {
+    const changeLog = Array.from({ length: 14 }, (_, minute) => `09:${10 + minute} a change`);
+    const app = await open({ stepIndex: 0, changeLog });
+    expect(app.parts().action).toEqual(['Enter ▸ recent changes']);
+    app.press('enter');
+    expect(app.parts().words).toEqual(['Recent changes', ...changeLog.slice(0, 8), '↓ 6 later changes · Enter']);
+    app.resize(170, 45);
+    expect(app.parts().words.slice(0, 17)).toEqual(['Repair it.', '', 'Recent changes', ...changeLog]);
+    app.change({ stepIndex: 1 });
+    expect(app.screen()).not.toContain('a change');
+    await app.run('goal');
+    expect(app.parts().shell.join('\n')).toContain(changeLog[13]);
+  });
+
+  test('the sandbox puts its picture away too, and offers its words', async () => {
+    const app = openFake({ isSandbox: true });
+    await app.run('text '.repeat(200));
+    app.frame();
+    const { action, layout } = partsOf(app.app.model());
+    expect([layout.shell.top, action]).toEqual([1, [expect.stringMatching(/ faults · menu · map · undo$/)]]);
+  });
+});
+
+test('a wide window gives the shell a column, in which a long output only scrolls, and `zoom` gives it all', async () => {
+  const app = await open({}, 170, 45);
+  const { layout } = app.parts();
   await app.print(100);
-  expect([app.parts().text.length, app.parts().layout.cut]).toEqual([3, 'text']);
+  expect(app.parts().layout).toEqual(layout);
+  const rows = app.screen().split('\n').slice(1);
+  expect(rows.map((row) => row[84])).toEqual(Array(44).fill('│'));
+  expect(rows.at(-1)?.indexOf('laptop:~$')).toBe(86);
   await app.run('zoom');
-  expect(app.parts().output).toHaveLength(height - 4);
+  expect(app.parts().layout).toMatchObject({ picture: { height: 0 }, shell: { left: 0, width: 168 } });
 });
 
 test('the scene is painted once for a room, however often the screen is drawn', async () => {
   const app = await open();
-  const room = { width: 78, height: app.parts().layout.scene.room };
-  const rows = sceneRows(app.app.model(), room);
+  const [row] = pictureRows(app.app.model(), size(8));
   await app.print(1);
   app.press('k');
   app.frame();
-  expect(sceneRows(app.app.model(), room)).toBe(rows);
+  expect(pictureRows(app.app.model(), size(8))[0]).toBe(row);
 });
 
 test('every window keeps what to do now and the prompt', async () => {
@@ -388,6 +331,6 @@ test('every window keeps what to do now and the prompt', async () => {
       app.resize(width, height);
       const frame = app.frame();
       expect([frame.length, Math.max(...frame.map(cells)) <= width]).toEqual([height, true]);
-      expect(app.screen()).toMatch(/3 {2}kube-proxy has stopped\n Type 1–3 and Enter\. *\n laptop:~\$ *$/);
+      expect(app.screen()).toMatch(/3 {2}kube-proxy has stopped[\s\S]*Type 1–3 and Enter\. *\n.*laptop:~\$ *$/);
     }
 });

@@ -28,7 +28,7 @@ test('letters go to the prompt, and three rows of output stay below the X-ray', 
   app.type('quit1');
   const rows = app.screen().split('\n');
   expect(rows[0]).toContain('X-ray: cp-1/etcd');
-  expect(rows.slice(-6, -3).map((row) => row.trim())).toEqual(['113', '114', '115']);
+  expect(rows.slice(-5, -2).map((row) => row.trim())).toEqual(['113', '114', '115']);
   expect(rows.at(-1)).toContain('$ quit1');
   app.press('left', 'backspace');
   expect([app.tutor.state.xray.tab, app.tutor.shell?.terminal.editor.line]).toEqual([undefined, 'qui1']);

@@ -1,7 +1,6 @@
 /** A step's replay and a typed `slowly` inside the pictures of a lesson. The tests share the lesson, so their order matters. */
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { workLayout } from '../../../../src/ui/ink/work/work-layout.ts';
 import type { WorldProvider } from '../../../../src/ui/tutor/live-cluster/provider.ts';
 import { VARIATION } from '../../../support/sweep.ts';
 import { type OpenTutor, openTutor } from '../../ink/open-tutor.ts';
@@ -83,19 +82,6 @@ test('after the end, the arrows go back and wait there, but move the cursor of a
   app.click('→');
   pass(200);
   expect(hop()).toBe(hops() - 1);
-});
-
-test.each([
-  [80, 24, 6],
-  [120, 36, 14],
-  [160, 45, 20],
-  [200, 45, 24],
-])("at %i×%i, an opener's picture has at least %i rows", (width, height, rows) => {
-  const model = app.app.model();
-  const policy = { ...model.policy, isPictureFirst: true };
-  expect(workLayout({ ...model, policy, state: { ...model.state, width, height } }).scene.rows).toBeGreaterThanOrEqual(
-    rows,
-  );
 });
 
 test('Esc brings the live picture back, and ← the replay', () => {

@@ -18,8 +18,8 @@ function open(partsOf: (spy: Spy) => Parts, { isNested = false, isPaused = true,
   let atUs = 5_000_000;
   const { calls, tutor } = stubTutor((spy) => ({
     state: { lesson },
-    cluster: { clock: () => ({ atUs, isPaused }) },
-    folding: { makeRoomForLastCommand: () => {} },
+    cluster: { clock: () => ({ atUs, isPaused }), history: { changeCount: 0 } },
+    longOutput: { makeRoom: () => {} },
     ...partsOf(spy),
   }));
   const run: TutorShell['run'] = async (line, write) => {
@@ -34,7 +34,7 @@ function open(partsOf: (spy: Spy) => Parts, { isNested = false, isPaused = true,
     openShell: () => tutor.shell,
     run: () => tutor.run,
     coach: tutor.coach,
-    folding: tutor.folding,
+    longOutput: tutor.longOutput,
     echo: undefined,
     hasPager: () => tutor.view.hasPager === true && !tutor.options.isAuto,
     replays: { expect: () => {}, playIfExpected: () => {} } as never,

@@ -5,7 +5,6 @@ import { timeOfChange } from '../../../../src/lessons/texts/logged-change.ts';
 import { emptyScene } from '../../../../src/ui/pictures/scene/scene.ts';
 import { POLICIES } from '../../../../src/ui/tutor/core/policy.ts';
 import type { LessonView } from '../../../../src/ui/tutor/modes/lesson/view/step-view.ts';
-import { createScrollback } from '../../../../src/ui/tutor/prompt/shell/scrollback.ts';
 import { element } from '../../../../src/ui/web/frame/rich.ts';
 import { figureOf } from '../../../../src/ui/web/screens/figure.ts';
 import { glanceFrame } from '../../../../src/ui/web/screens/glance.ts';
@@ -57,18 +56,6 @@ test.each([
   const model = modelOf({});
   const terminal = model.terminal && { ...model.terminal, isBusy: true, isWaiting: true };
   expect(workOf({ ...model, pixels, terminal }, 'lesson').buttons.at(-1)?.label).toBe(label);
-});
-
-test('the debrief makes room for a verdict that comes with it, but not for those of earlier steps', () => {
-  const hasNewOutput = (shownAt: number) => {
-    const verdict = { shownAt, isPrediction: true, chosen: 'a', answer: 'a', isRight: true, seen: '' };
-    const model = modelOf({ kind: 'debrief', stepIndex: 3, verdicts: [verdict] });
-    const scrollback = createScrollback();
-    scrollback.lines.unshift({ tone: 'right', markdown: 'A note.' });
-    const terminal = model.terminal && { ...model.terminal, scrollback };
-    return workOf({ ...model, step: 'finished', terminal }, 'lesson').hasNewOutput;
-  };
-  expect([1, 3].map(hasNewOutput)).toEqual([false, true]);
 });
 
 test("a low embed shows the last command with the end of its output, without the tutor's notes and without a prompt", () => {

@@ -1,11 +1,11 @@
 /** Gives the user's own kubectl access to the cluster on screen. */
 
 import type { Attached, ClusterProvider } from '../../live-cluster/cluster-provider.ts';
-import type { Folding } from '../../prompt/shell/folding.ts';
+import type { LongOutput } from '../../prompt/shell/long-output.ts';
 import type { AppChannel } from '../views/view-model.ts';
 
 /** @param directory  for the kubeconfig and its certificates */
-export function attachCommands(tutor: AppChannel, folding: Folding, directory: string, onAttached: () => void) {
+export function attachCommands(tutor: AppChannel, longOutput: LongOutput, directory: string, onAttached: () => void) {
   let open: { readonly to: ClusterProvider; readonly attached: Attached } | undefined;
 
   async function attach(): Promise<void> {
@@ -25,7 +25,7 @@ export function attachCommands(tutor: AppChannel, folding: Folding, directory: s
     const [heading = '', ...rest] = [...lines, text.next, example];
     // Markdown would join the lines, and break a command that has to be copied.
     const { policy, terminal } = tutor.model();
-    if (terminal && policy.hasNotes) folding.reply({ tone: 'info', markdown: heading, output: rest });
+    if (terminal && policy.hasNotes) longOutput.reply({ tone: 'info', markdown: heading, output: rest });
     else tutor.say([heading, ...rest].join('\n'));
     onAttached();
   }

@@ -9,8 +9,8 @@ import type { ProjectControls } from '../../modes/project/project-view.ts';
 import { projectWords } from '../../modes/project/words.ts';
 import type { LessonList } from '../../modes/workspaces/lesson-list.ts';
 import type { Workspaces } from '../../modes/workspaces/workspaces.ts';
-import type { Folding } from '../../prompt/shell/folding.ts';
 import { firstLineOf } from '../../prompt/shell/long-commands.ts';
+import type { LongOutput } from '../../prompt/shell/long-output.ts';
 import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
 import type { Text } from '../text/text.ts';
 import type { AppChannel } from '../views/view-model.ts';
@@ -21,7 +21,7 @@ const longestQuote = 60;
 interface WorkParts {
   readonly workspaces: Workspaces;
   readonly lessonList: LessonList;
-  readonly folding: Folding;
+  readonly longOutput: LongOutput;
   readonly shell: () => ShellPane | undefined;
   readonly project: () => ProjectControls | undefined;
   readonly coach: () => Coach | undefined;
@@ -29,11 +29,11 @@ interface WorkParts {
 }
 
 export function workCommands(tutor: AppChannel, parts: WorkParts) {
-  const { folding, lessonList, nextStep, shell, workspaces } = parts;
+  const { longOutput, lessonList, nextStep, shell, workspaces } = parts;
   const open = (next: { readonly id: string } | undefined) => (next ? tutor.begin(next.id) : workspaces.leave());
 
   return {
-    tell: (_how: string, markdown: string) => folding.reply({ tone: 'info', markdown }),
+    tell: (_how: string, markdown: string) => longOutput.reply({ tone: 'info', markdown }),
     /** Replaces the note before it, so that asking again does not push the output away. */
     tellPause(_how: string, markdown: string) {
       shell()?.takeBack('pause');

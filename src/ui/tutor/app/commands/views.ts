@@ -6,19 +6,19 @@ import { isAtPrompt } from '../../core/common-state.ts';
 import type { ClusterProvider } from '../../live-cluster/cluster-provider.ts';
 import { lastChange } from '../../live-cluster/trace-scroll.ts';
 import { findTerms } from '../../prompt/glossary-search.ts';
-import type { Folding } from '../../prompt/shell/folding.ts';
+import type { LongOutput } from '../../prompt/shell/long-output.ts';
 import { filterTarget } from '../views/filtered-model.ts';
 import type { AppChannel } from '../views/view-model.ts';
 
 interface Lookups {
-  readonly folding: Folding;
+  readonly longOutput: LongOutput;
   /** @returns the X-ray's id of what the open lesson is about */
   readonly component: () => string | undefined;
   /** @returns Markdown about a word that the glossary lacks, such as a kind or a state */
   readonly meaningOf: (term: string) => string | undefined;
 }
 
-export function viewCommands(tutor: AppChannel, { component, folding, meaningOf }: Lookups) {
+export function viewCommands(tutor: AppChannel, { component, longOutput, meaningOf }: Lookups) {
   return {
     /** Opens at the learner's last change, whose effects follow it. */
     trace: () => tutor.send({ type: 'overlay.opened', overlay: 'trace', top: lastChange(tutor.cluster) }),
@@ -54,7 +54,7 @@ export function viewCommands(tutor: AppChannel, { component, folding, meaningOf 
         return tutor.send({ type: 'window.opened', window: 'glossary', query: term });
       const [found] = findTerms(model.text.glossary, term);
       const markdown = found ? `**${found.name}:** ${found.about}` : meaningOf(term);
-      if (markdown !== undefined) folding.reply({ tone: 'info', markdown });
+      if (markdown !== undefined) longOutput.reply({ tone: 'info', markdown });
       else tutor.say(model.text.glossary.unknown(term));
     },
   };

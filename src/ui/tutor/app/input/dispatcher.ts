@@ -272,8 +272,9 @@ export class Dispatcher {
   }
 }
 
-/** On an empty prompt, Esc leaves the lesson. */
+/** Esc brings back the picture. Otherwise, on an empty prompt, it leaves the lesson. */
 function escapeAtPrompt(tutor: Tutor): void {
   const { shell } = tutor;
-  if (!shell?.press('esc', '') && shell?.terminal.editor.line === '') tutor.give('lessons', 'esc');
+  if (tutor.view.isPictureAway?.()) tutor.longOutput.showPicture();
+  else if (!shell?.press('esc', '') && shell?.terminal.editor.line === '') tutor.give('lessons', 'esc');
 }

@@ -14,7 +14,7 @@ import { policyOf } from '../../core/policy.ts';
 import { type ActiveStates, OVERLAYS, type Overlay, SCREENS, type Screen, WINDOWS } from '../../core/screens.ts';
 import { examMachine } from '../../modes/exam/exam.machine.ts';
 import { lessonMachine, stepStateOf } from '../../modes/lesson/lesson.machine.ts';
-import { isLastPage, isOtherStep, isOtherText, type StepState } from '../../modes/lesson/step.ts';
+import { isLastPage, isOtherText, type StepState } from '../../modes/lesson/step.ts';
 import { emptyBigScreen } from '../../modes/talk/big-screen/big-screen-state.ts';
 import { bigScreenStateOf, talkMachine } from '../../modes/talk/talk.machine.ts';
 import { textFor } from '../text/text.ts';
@@ -189,8 +189,7 @@ export const tutorMachine = tutor.createMachine({
             const now = snapshot.context;
             if (isXRayInTheWay(context) && isOtherText(context, now)) enqueue.raise({ type: 'overlays.closed' });
             if (isOtherText(context, now)) enqueue('turnToText');
-            const band = isOtherStep(context.lesson, now.lesson) ? 'step' : context.band;
-            enqueue.assign({ ...now, step: stepStateOf(snapshot), band });
+            enqueue.assign({ ...now, step: stepStateOf(snapshot) });
           }),
         },
       },

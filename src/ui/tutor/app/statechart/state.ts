@@ -85,7 +85,6 @@ export function createState(language: Language): TutorState {
     isHelpFull: false,
     find: { asking: undefined, filters: {} },
     frame: 0,
-    band: 'step',
     textTurn: 0,
     message: '',
     sticky: '',

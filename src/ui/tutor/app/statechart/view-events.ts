@@ -48,12 +48,7 @@ const handlers: { readonly [Type in EventType]: (draft: Draft<TutorState>, event
   },
   'zoom.changed'(draft, { isZoomed }) {
     draft.isZoomed = isZoomed;
-    if (isZoomed) return;
-    draft.band = 'step';
-    draft.textTurn++;
-  },
-  'band.changed'(draft, { band }) {
-    draft.band = band;
+    if (!isZoomed) draft.textTurn++;
   },
   'mouse.switched'(draft, { hasMouse }) {
     draft.hasMouse = hasMouse;

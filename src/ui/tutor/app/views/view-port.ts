@@ -13,8 +13,10 @@ export interface ViewPort {
   pages(model: ViewModel): readonly number[];
   /** @returns the height of the output's pane, and how many rows of the last command's output are above it unless it is scrolled */
   readonly overflow?: (model: ViewModel) => { readonly height: number; readonly above: number };
-  /** Whether these lines and notes leave the step's text whole, if the screen makes room for them. */
-  readonly hasRoomFor?: (model: ViewModel, lines: readonly (Note | string)[]) => boolean;
+  /** Whether the answer to the learner's last line needs the picture's rows. Without it, the picture is never put away. */
+  readonly isAnswerLong?: (model: ViewModel) => boolean;
+  /** Whether a long output has the picture's rows now. */
+  readonly isPictureAway?: () => boolean;
   /** The recent changes are a page of the text, and no note in the output. */
   readonly hasPageOfChanges?: boolean;
   /** New terms are underlined in the text, which a remark explains once. */

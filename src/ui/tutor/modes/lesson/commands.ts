@@ -22,8 +22,6 @@ interface Parts {
   readonly shell: () => ShellPane | undefined;
   /** Prints a note that the learner has asked for. */
   readonly reply: (note: Note) => void;
-  /** The recent changes are a page of the text, and no note in the output. */
-  readonly hasPageOfChanges: boolean;
 }
 
 export function lessonCommands(tutor: LessonChannel, parts: Parts) {
@@ -103,15 +101,14 @@ export function lessonCommands(tutor: LessonChannel, parts: Parts) {
     printGoals() {
       const { allGoals = [], changeLog = [], goals: shown = [] } = tutor.state.lesson ?? {};
       const words = lessonWords[tutor.state.language];
-      if (parts.hasPageOfChanges) showBriefing(tutor);
-      else if (changeLog.length > 0) parts.shell()?.tell(changesNote(changeLog, tutor.state.language));
+      if (changeLog.length > 0) parts.shell()?.tell(changesNote(changeLog, tutor.state.language));
       const withLack = (goal: string) => {
         const { detail = '', state } = shown.find((each) => each.text === goal) ?? {};
         return state === 'open' && detail !== '' ? `${goal} ${words.now} ${literal(detail)}` : goal;
       };
       const goals = allGoals.map((goal) => `- ${withLack(goal)}`).join('\n');
       const markdown = goals === '' ? words.noGoal : `**${words.goals}:**\n${goals}`;
-      parts.shell()?.tell({ tone: 'info', markdown });
+      parts.reply({ tone: 'info', markdown });
     },
   };
 }
@@ -126,14 +123,4 @@ export function offerAgainFrom(line: string, tutor: LessonChannel): void {
   // `undo` leaves the shell where it is.
   for (const index of reading.ran.slice(undone))
     if (!movesShell(commands[index] ?? '')) tutor.send({ type: 'command.failed', index });
-}
-
-/** Brings back the text, and adds the recent changes to it. */
-function showBriefing(tutor: LessonChannel): void {
-  tutor.send({ type: 'zoom.changed', isZoomed: false });
-  tutor.refresh();
-  const { length } = tutor.state.reading.pages;
-  tutor.send({ type: 'band.changed', band: 'briefing' });
-  tutor.refresh();
-  if (tutor.state.reading.pages.length > length) tutor.send({ type: 'page.turned', page: 0 });
 }

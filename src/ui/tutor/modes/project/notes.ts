@@ -1,6 +1,5 @@
 /** What a project says between the lines of the shell. A note is put into words when it is printed, in the language of that moment. */
 
-import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
 import type { Project, ProjectFiles, Stage, StageResult } from '../../../../lessons/format/lesson/project.ts';
 import { excerpt } from '../../../../lessons/goals/lack.ts';
 import { hasManifestEnding } from '../../../../lessons/projects/manifests.ts';
@@ -89,14 +88,6 @@ export function successNote(sentence: LocalizedText): Telling {
 
 export function excessNote(sentence: LocalizedText): Telling {
   return (language) => ({ tone: 'wrong', markdown: literal(sentence[language]) });
-}
-
-/** The text of a stage, which has just replaced its introduction. */
-export function explanationNote({ texts }: Lesson, stageId: string): Telling {
-  return (language) => {
-    const markdown = `**${projectWords[language].explanation}**\n${texts[language].steps[stageId] ?? ''}`;
-    return { key: 'explanation', tone: 'hint', markdown, repeatsText: true };
-  };
 }
 
 export function notStartedNote(problem: LocalizedText): Telling {

@@ -35,7 +35,6 @@ import { LearnerFiles } from './files/learner-files.ts';
 import { finishedSources, ownersNotes, standInsToEdit } from './files/sources.ts';
 import { GoSolutionOffer } from './go-solution.ts';
 import {
-  explanationNote,
   modelNotes,
   noticeNote,
   remark,
@@ -199,11 +198,8 @@ export class OpenProject implements ProjectControls {
       }
     } finally {
       now.end();
-      const explains = introduction !== undefined && now.hasVerdict;
-      if (explains) this.#explained.add(introduction.id);
-      this.#tell(
-        ...(explains && run.stage?.id === introduction.id ? [explanationNote(run.lesson, introduction.id)] : []),
-      );
+      if (introduction !== undefined && now.hasVerdict) this.#explained.add(introduction.id);
+      this.#revision++;
       viewer.onNews();
     }
     // Files that were saved outside run here too. The try has said all about them.

@@ -14,8 +14,8 @@ export interface Note {
   readonly spoken?: string;
   /** Lines that are shown like the shell's own. */
   readonly output?: readonly string[];
-  /** The note repeats the step's text, so it is printed only if the output hides that text. */
-  readonly repeatsText?: true;
+  /** It says all about the output before it, so that output need not stay in sight. */
+  readonly mayCover?: boolean;
 }
 
 export interface Scrollback {
@@ -27,18 +27,18 @@ export interface Scrollback {
   offset: number;
   /** Index of the last command's line. */
   commandAt: number;
-  /** Index of the first line since the learner last entered a command, a word or an answer. */
+  /** Index of the first line since the learner last entered a command, a word or an answer, or since the step opened. */
   enteredAt: number;
   /** Index of the line at which the running command draws its screen, as `watch` does. */
   screenAt?: number | undefined;
-  /** The last step of a lesson in which a command was entered, and the index of its first command's line. */
-  stepOutput?: { readonly stepIndex: number; from: number } | undefined;
-  /** The output for which the screen makes room, and the tutor's `textTurn` when it was printed. */
-  latest?: { readonly lines: readonly (Note | string)[]; readonly textTurn: number } | undefined;
+  /** Index of the first line since the lesson's step opened. */
+  stepAt: number;
+  /** The tutor's `textTurn` at which a long output put the picture away. */
+  longAtTurn?: number | undefined;
 }
 
 export function createScrollback(): Scrollback {
-  return { lines: [''], revision: 0, offset: 0, commandAt: 0, enteredAt: 0 };
+  return { lines: [''], revision: 0, offset: 0, commandAt: 0, enteredAt: 0, stepAt: 0 };
 }
 
 /** Replaces the lines from this index on; a negative one counts from the end. */
@@ -59,14 +59,13 @@ export function addNote(scrollback: Scrollback, note: Note): void {
 }
 
 export function removeNote(scrollback: Scrollback, key: string): void {
-  const { latest, lines } = scrollback;
+  const { lines } = scrollback;
   const at = lines.findLastIndex((line) => typeof line !== 'string' && line.key === key);
   if (at < 0) return;
-  scrollback.latest = latest && { ...latest, lines: latest.lines.filter((line) => line !== lines[at]) };
   replaceLines(scrollback, at, lines.slice(at + 1));
   if (at < scrollback.commandAt) scrollback.commandAt--;
   if (at < scrollback.enteredAt) scrollback.enteredAt--;
-  if (scrollback.stepOutput && at < scrollback.stepOutput.from) scrollback.stepOutput.from--;
+  if (at < scrollback.stepAt) scrollback.stepAt--;
   if (scrollback.screenAt !== undefined && at < scrollback.screenAt) scrollback.screenAt--;
 }
 
@@ -83,7 +82,7 @@ export function print(scrollback: Scrollback, text: string): void {
   const dropped = lines.splice(0, Math.max(0, lines.length - lineLimit));
   scrollback.commandAt = Math.max(0, scrollback.commandAt - dropped.length);
   scrollback.enteredAt = Math.max(0, scrollback.enteredAt - dropped.length);
-  if (scrollback.stepOutput) scrollback.stepOutput.from = Math.max(0, scrollback.stepOutput.from - dropped.length);
+  scrollback.stepAt = Math.max(0, scrollback.stepAt - dropped.length);
   scrollback.screenAt &&= Math.max(0, scrollback.screenAt - dropped.length);
   scrollback.revision++;
 }
@@ -99,6 +98,12 @@ export function redraw(scrollback: Scrollback): void {
 /** What is printed from now on answers a new line of the learner. */
 export function markEntered(scrollback: Scrollback): void {
   scrollback.enteredAt = scrollback.lines.length - 1;
+}
+
+/** What was printed and said before belongs to earlier steps. */
+export function markStep(scrollback: Scrollback): void {
+  markEntered(scrollback);
+  scrollback.stepAt = scrollback.enteredAt;
 }
 
 /** Adds a command line with its prompt. */
@@ -118,7 +123,8 @@ export function clear(scrollback: Scrollback): void {
   scrollback.offset = 0;
   scrollback.commandAt = 0;
   scrollback.enteredAt = 0;
-  scrollback.stepOutput = undefined;
+  scrollback.stepAt = 0;
+  scrollback.longAtTurn = undefined;
   scrollback.screenAt = undefined;
 }
 

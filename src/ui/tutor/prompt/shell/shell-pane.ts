@@ -362,7 +362,8 @@ export class ShellPane {
     // A digit or a word of the tutor leaves no line in the output; an answer is not worth recalling either.
     terminal.editor =
       place.kind === 'unfinished' ? rememberMore(editor, line) : remember(editor, /^\s*\d\s*$/.test(line) ? '' : line);
-    markEntered(terminal.scrollback);
+    // Enter alone only takes a command or turns a page, so the tutor's remark stays.
+    if (line.trim() !== '') markEntered(terminal.scrollback);
     if (isAtShell(place) && this.#host.obey(line)) return;
     printCommand(terminal.scrollback, prompt + withContinuedPrompts(line));
     if (line.trim() !== '' || !this.isAtHome) void this.#run(line);

@@ -5,7 +5,6 @@ import { type Bilingual, counted } from '../../../../sim/lib/language.ts';
 const english = {
   howToQuit: 'To leave the tutor, type `quit`.',
   above: (lines: number) => `↑ ${counted(lines, 'more line')} · PgUp`,
-  earlier: '↑ PgUp',
   wider: (columns: number) => `${counted(columns, 'more column')} · PgUp`,
   search: 'search',
   noMatch: 'nothing found',
@@ -23,7 +22,6 @@ export type ShellWords = typeof english;
 const spanish: ShellWords = {
   howToQuit: 'Para dejar el tutor, escribe `salir`.',
   above: (lines) => `↑ ${counted(lines, 'línea')} más · PgUp`,
-  earlier: '↑ PgUp',
   wider: (columns) => `${counted(columns, 'columna')} más · PgUp`,
   search: 'buscar',
   noMatch: 'no aparece',

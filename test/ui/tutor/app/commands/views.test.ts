@@ -21,7 +21,7 @@ const subjects = [
 
 const base = (spy: Spy): Parts => ({
   cluster: { ...fakeProvider(), subjects: () => subjects },
-  folding: {
+  longOutput: {
     reply: ({ markdown, output }: { markdown: string; output?: string[] }) => spy('reply')(markdown, output?.join('|')),
   },
   shell: { terminal: {} },
@@ -94,7 +94,7 @@ test('a cluster is attached once, until another one is on the screen', async () 
     return { setUp: [], example: '', close: () => closed++ };
   };
   const { tutor } = stubTutor();
-  const commands = attachCommands(tutor, tutor.folding, '/state', () => {});
+  const commands = attachCommands(tutor, tutor.longOutput, '/state', () => {});
   const [first, second] = [{ attach }, { attach }];
   for (const cluster of [first, first, second]) {
     Object.assign(tutor, { cluster });

@@ -292,18 +292,18 @@ describe('a new text', () => {
   const top = { atUs: 1, skip: 0 };
   const stateAfter = (event: TutorEvent) => {
     const app = at(fakeLesson, [0, 1]);
-    app.send(open('xray'), { type: 'band.changed', band: 'briefing' });
+    app.send(open('xray'));
     const before = app.state().textTurn;
     app.send(event);
-    const { band, overlays, textTurn, trace } = app.state();
-    return [textTurn - before, overlays, band, trace];
+    const { overlays, textTurn, trace } = app.state();
+    return [textTurn - before, overlays, trace];
   };
   const changed = (changes: Partial<LessonView>) => ({ ...change({ ...fakeLesson, ...changes }, [0, 1]), trace: top });
 
   test.each<[string, TutorEvent, unknown[]]>([
-    ['another step', changed({ stepIndex: 3 }), [1, [], 'step', top]],
-    ['another page', { type: 'page.turned', page: 1 }, [1, [], 'briefing', undefined]],
-    ['a change within the step', changed({ hints: [] }), [0, ['xray'], 'briefing', undefined]],
+    ['another step', changed({ stepIndex: 3 }), [1, [], top]],
+    ['another page', { type: 'page.turned', page: 1 }, [1, [], undefined]],
+    ['a change within the step', changed({ hints: [] }), [0, ['xray'], undefined]],
   ])('may come with %s, and then closes the X-ray', (_, event, expected) => {
     expect(stateAfter(event)).toEqual(expected);
   });

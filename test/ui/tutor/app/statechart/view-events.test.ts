@@ -14,7 +14,6 @@ const before: TutorState = {
   xray: { tab: 'machine', reading, opened: [link] },
   timeline: { spanUs: 5, isComparing: true },
   menu: { kind: 'faults', path: ['cut'], row: 3 },
-  band: 'briefing',
   homeRow: 4,
   windowTop: 5,
   isHelpFull: true,
@@ -30,10 +29,7 @@ const top = { atUs: 1, skip: 0 };
 
 test.each<[ViewEvent, object]>([
   [{ type: 'zoom.changed', isZoomed: true }, { isZoomed: true }],
-  [
-    { type: 'zoom.changed', isZoomed: false },
-    { band: 'step', textTurn: 1 },
-  ],
+  [{ type: 'zoom.changed', isZoomed: false }, { textTurn: 1 }],
   [{ type: 'frame.requested' }, { frame: 1 }],
   [{ type: 'overlay.opened', overlay: 'map' }, reset],
   [{ type: 'overlay.opened', overlay: 'xray', partId: 'etcd' }, reset],

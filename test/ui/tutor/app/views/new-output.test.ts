@@ -1,21 +1,20 @@
 import { expect, test } from 'vitest';
-import { hidesOldOutput } from '../../../../../src/ui/tutor/app/views/new-output.ts';
+import { hasNewOutput, hidesOldOutput } from '../../../../../src/ui/tutor/app/views/new-output.ts';
 
-const lines = ['$ kubectl get pods', 'web', ''];
-const endsWithNote = { lines: [...lines.slice(0, -1), { tone: 'right', markdown: 'As you expected' }, ''] };
+const old = ['$ kubectl get pods', 'web'];
+const verdict = { tone: 'right', markdown: 'As you expected' };
 
-test.each<[string, object, object, boolean]>([
-  ['is hidden beside the one message', {}, {}, true],
-  ['stays at another step', { hasOneMessage: undefined }, {}, false],
-  ['comes back with a new command', {}, { latest: { lines, textTurn: 3 } }, false],
-  ['comes back when the learner scrolls', {}, { offset: 2 }, false],
-  ['stays if it has the verdict of this step', { verdicts: [{ shownAt: 9 }] }, endsWithNote, false],
-  ['is hidden if its verdict is older', { verdicts: [{ shownAt: 8 }] }, endsWithNote, true],
-])('old output %s', (_, lesson, scrollback, isHidden) => {
+test.each<[string, string, object, boolean, boolean]>([
+  ['is hidden at the ending', 'debrief', {}, true, false],
+  ['stays at another step', 'read', {}, false, false],
+  ['comes back with a new command', 'debrief', { lines: [...old, '$ ls', ''] }, false, true],
+  ['comes back when the learner scrolls', 'debrief', { offset: 2 }, false, false],
+  ['stays hidden above a verdict', 'debrief', { lines: [...old, verdict, ''] }, true, true],
+])('old output %s', (_, kind, scrollback, isHidden, isNew) => {
   const model = {
-    lesson: { hasOneMessage: true, kind: 'debrief', stepIndex: 9, verdicts: [], ...lesson },
-    state: { find: { filters: {} }, isZoomed: false, textTurn: 3 },
-    terminal: { isBusy: false, scrollback: { lines, offset: 0, ...scrollback } },
-  };
-  expect(hidesOldOutput(model as never)).toBe(isHidden);
+    lesson: { kind },
+    state: { find: { filters: {} }, isZoomed: false },
+    terminal: { isBusy: false, scrollback: { lines: [...old, ''], offset: 0, stepAt: 2, ...scrollback } },
+  } as never;
+  expect([hidesOldOutput(model), hasNewOutput(model)]).toEqual([isHidden, isNew]);
 });

@@ -23,7 +23,7 @@ const base = (spy: Spy): Parts => ({
     ...spies(spy, 'interrupt suggest'),
     tell: (note: { markdown: string }) => spy('tell')(note.markdown),
   },
-  announcer: { reply: (note: { key: string }) => spy('reply')(note.key) },
+  announcer: { reply: (note: { key?: string; markdown: string }) => spy('reply')(note.key ?? note.markdown) },
 });
 
 const commandsOf = (tutor: Tutor) =>
@@ -31,13 +31,12 @@ const commandsOf = (tutor: Tutor) =>
     run: () => tutor.run,
     shell: () => tutor.shell,
     reply: tutor.announcer.reply,
-    hasPageOfChanges: tutor.view.hasPageOfChanges === true,
   });
 
 const step = (changes: object, state: object = {}) => ({ state: { lesson: { ...fakeLesson, ...changes }, ...state } });
 const unsaved = `say ${text.save.problem(saveProblem)}`;
 const ready = () => Promise.resolve();
-const goals = (...lines: string[]) => `tell **${text.lesson.goals}:**\n${lines.join('\n')}`;
+const goals = (...lines: string[]) => `reply **${text.lesson.goals}:**\n${lines.join('\n')}`;
 
 test.each<Row>([
   ['nextStep', {}, ['next']],
@@ -63,7 +62,7 @@ test.each<Row>([
   ['printSolution', {}, ['reply solution fix']],
   ['printSolution', { run: undefined }, []],
   ['showLess', {}, ['showMore false']],
-  ['printGoals', step({ allGoals: [], changeLog: [] }), [`tell ${text.lesson.noGoal}`]],
+  ['printGoals', step({ allGoals: [], changeLog: [] }), [`reply ${text.lesson.noGoal}`]],
   [
     'printGoals',
     step({
@@ -76,11 +75,6 @@ test.each<Row>([
       ],
     }),
     [`tell **${text.lesson.changeLog}:** new`, goals('- A', `- B ${text.lesson.now} ${literal('none')}`, '- C', '- D')],
-  ],
-  [
-    'printGoals',
-    { ...step({ allGoals: ['A'] }), view: { hasPageOfChanges: true } },
-    [{ type: 'zoom.changed', isZoomed: false }, { type: 'band.changed', band: 'briefing' }, goals('- A')],
   ],
 ])('%s acts on the lesson (%#)', async (line, parts, calls) => {
   expect(await callsOf(line, base, parts, commandsOf)).toEqual(calls);

@@ -238,10 +238,7 @@ describe('a project of manifests', () => {
     run.next();
     run.next();
     expect(view()).toMatchObject({ text: 'A story.', allGoals: ['1 one', '2 two'], project: { isBeforeTry: true } });
-    expect(await tryIt(undefined, false)).toEqual([
-      expect.stringContaining('✗ **2 two**'),
-      '**Explanation:**\nSecond.',
-    ]);
+    expect(await tryIt(undefined, false)).toEqual([expect.stringContaining('✗ **2 two**')]);
     expect(view()).toMatchObject({ text: 'Text.', project: { isBeforeTry: false, drawnTrial: undefined } });
     expect((await tryIt()).slice(2)).toEqual([words.canLook, words.othersFailed('1')]);
     run.back();

@@ -52,11 +52,10 @@ test.each([
   ['hint', 1, ['a', ''], 0],
   ['other', 1, [note, 'a', ''], 1],
 ])('removing the note %s moves only the marks below it (at %i)', (key, at, lines, moved) => {
-  const latest = { lines: [note, 'a'], textTurn: 1 };
-  const scrollback = scrollbackOf({ lines: [note, 'a', ''], commandAt: at, enteredAt: at, screenAt: at, latest });
+  const scrollback = scrollbackOf({ lines: [note, 'a', ''], commandAt: at, enteredAt: at, screenAt: at, stepAt: at });
   removeNote(scrollback, key);
   expect(scrollback.lines).toEqual(lines);
-  expect(scrollback.latest?.lines).toEqual(lines.slice(0, -1));
+  expect(scrollback.stepAt).toBe(moved);
   expect(marksOf(scrollback)).toEqual([moved, moved, moved]);
 });
 

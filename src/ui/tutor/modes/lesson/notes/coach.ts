@@ -211,7 +211,7 @@ export class Coach implements Watcher<CoachedLine> {
       keep: (tried) => {
         if (!tried || this.#host.shell() !== shell) return;
         this.#advise(shell, situation, tried);
-        this.#host.folding.makeRoomForLastCommand();
+        this.#host.longOutput.makeRoom();
       },
     });
   }
@@ -271,7 +271,12 @@ export class Coach implements Watcher<CoachedLine> {
   #tell(shell: ShellPane, memory: Memory, markdown: string, mayScroll: boolean): boolean {
     const tutor = this.#tutor;
     const key = `coach ${this.#noteCount++}`;
-    shell.tell({ key, tone: 'hint', markdown: `**${coachWords[tutor.state.language].title}:** ${markdown}` });
+    shell.tell({
+      key,
+      tone: 'hint',
+      mayCover: mayScroll,
+      markdown: `**${coachWords[tutor.state.language].title}:** ${markdown}`,
+    });
     if (!mayScroll && this.#host.isOverflowing()) {
       shell.takeBack(key);
       if (cells(markdown.replaceAll('`', '')) > tutor.state.width - 3) return false;

@@ -3,11 +3,10 @@
 import type { Channel } from '../../../core/channel.ts';
 import { nameOf } from '../../../core/tutor-words.ts';
 import { glossaryWords } from '../../../prompt/glossary-words.ts';
-import type { Note } from '../../../prompt/shell/scrollback.ts';
+import { markStep, type Note } from '../../../prompt/shell/scrollback.ts';
 import type { ShellPane } from '../../../prompt/shell/shell-pane.ts';
 import type { LessonModel } from '../step.ts';
 import { termsToExplain } from '../step-markdown.ts';
-import { learningWords } from '../words/learning-words.ts';
 import type { NoteHost } from './note-host.ts';
 import { changesNote, type LessonNote, notesOn, RECHECK, recheckNote } from './notes.ts';
 
@@ -36,11 +35,12 @@ export class LessonAnnouncer {
     this.#medium = medium;
   }
 
-  /** Call whenever the lesson has changed. @param isNewStep  its text is not read yet, so no note may fold it away */
+  /** Call whenever the lesson has changed. @param isNewStep  its text is not read yet, so no note may put its picture away */
   announce(isNewStep: boolean): void {
-    const [run, shell, { folding }] = [this.#host.run(), this.#host.shell(), this.#host];
+    const [run, shell, { longOutput }] = [this.#host.run(), this.#host.shell(), this.#host];
     const { lesson, policy, state } = this.#tutor.model();
     const { language } = state;
+    if (shell && isNewStep) markStep(shell.terminal.scrollback);
     if (!run || !shell || !lesson || !policy.hasNotes) return;
     const announced = this.#announcedIn.get(shell) ?? new Map<string, Pick<LessonNote, 'isTakenBack'>>();
     this.#announcedIn.set(shell, announced);
@@ -62,11 +62,12 @@ export class LessonAnnouncer {
     if (isNewStep) this.#explainUnderlining(shell);
     const news = notes.filter((note) => !announced.has(note.key) && announced.set(note.key, note));
     for (const note of news) shell.tell(note);
-    if (news.length > 0 && !isNewStep) folding.makeRoomFor(news);
     const ofMode = run.extension?.takeNotes?.(language) ?? [];
-    for (const note of ofMode) if (!note.repeatsText || folding.hidesText()) shell.tell(note);
-    if (ofMode.length > 0 && !isNewStep) folding.makeRoomForLastCommand();
-    if (ofMode.some(({ repeatsText }) => repeatsText)) this.#keepVerdictInSight(shell);
+    for (const note of ofMode) shell.tell(note);
+    const hasSpoken = news.length + ofMode.length > 0 && !isNewStep;
+    // The picture is the reward for a task that has just been done.
+    if (hasSpoken && lesson.kind === 'do' && lesson.isStepDone) longOutput.showPicture();
+    else if (hasSpoken) longOutput.makeRoom();
     if (!lesson.isSolved || lesson.mode.policy.grading === 'onTry' || announced.has(RECHECK.key)) return;
     announced.set(RECHECK.key, RECHECK);
     run
@@ -79,20 +80,7 @@ export class LessonAnnouncer {
   reply(note: Note): void {
     const shell = this.#host.shell();
     if (shell) this.#announcedIn.get(shell)?.set(note.key ?? '', {});
-    this.#host.folding.reply(note);
-  }
-
-  /** An explanation that would push the beginning of a failure off the screen gives way to one line. */
-  #keepVerdictInSight(shell: ShellPane): void {
-    const { language } = this.#tutor.state;
-    if (!this.#host.isOverflowing()) return;
-    shell.takeBack('explanation');
-    shell.tell({
-      tone: 'hint',
-      markdown: learningWords[language].toExplanation(nameOf('goal', language)),
-      repeatsText: true,
-    });
-    this.#host.folding.makeRoomForLastCommand();
+    this.#host.longOutput.reply(note);
   }
 
   #explainUnderlining(shell: ShellPane): void {

@@ -1,5 +1,5 @@
 /** What the coach and the announcer use to print notes between the shell's lines. */
-import type { Folding } from '../../../prompt/shell/folding.ts';
+import type { LongOutput } from '../../../prompt/shell/long-output.ts';
 import type { ShellPane } from '../../../prompt/shell/shell-pane.ts';
 import type { LessonRun } from '../open/open-lesson.ts';
 
@@ -7,7 +7,7 @@ export interface NoteHost {
   readonly shell: () => ShellPane | undefined;
   /** Undefined in the sandbox. */
   readonly run: () => LessonRun | undefined;
-  readonly folding: Folding;
+  readonly longOutput: LongOutput;
   /** Whether the beginning of the last command's output is out of sight. */
   readonly isOverflowing: () => boolean;
   /** Gives the ids of what the learner has been told once and for all. */

@@ -1,7 +1,6 @@
 /** The step at which a lesson or a project will open, found without its cluster. */
 
 import type { Lesson } from '../../../../../lessons/format/lesson/lesson.ts';
-import { showsMechanism } from '../../../../../lessons/format/lesson/pictures.ts';
 import { savedNameOf } from '../../../../../lessons/format/lesson/saved-name.ts';
 import { savedStep } from '../../../../../lessons/format/lesson/step-after-edit.ts';
 import type { Preview } from '../../../../../lessons/texts/preview.ts';
@@ -28,7 +27,6 @@ export function previewOfLesson(written: Lesson, progress: Progress): Preview {
     step: {
       lessonId: id,
       position: { index, count: steps.length },
-      hasMechanism: showsMechanism(lesson, index),
       isTask: project ? index > 0 : Boolean(step?.goals.length),
       options: step?.ask?.options.length ?? 0,
     },

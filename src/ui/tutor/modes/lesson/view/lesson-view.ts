@@ -1,7 +1,6 @@
 /** Creates the `StepView` of the current step for the screens. */
 
 import { optionOrder } from '../../../../../lessons/format/lesson/option-order.ts';
-import { showsMechanism } from '../../../../../lessons/format/lesson/pictures.ts';
 import {
   goalsUpTo,
   hasGoals,
@@ -126,8 +125,8 @@ export function viewOf(run: LessonPlay, farthest: number, language: Language, fi
     canHint: hintInMs === 0,
     hintInSeconds: Number.isFinite(hintInMs) ? Math.ceil(hintInMs / 1_000) : undefined,
     show: step.show,
-    hasMechanism: showsMechanism(lesson, state.stepIndex),
     playsSlowly: step.slowly,
+    isToWatch: step.slowly === true || step.waitFor !== undefined,
     isStepDone: run.isStepDone(),
     isSolved: run.isSolved(),
     needsHelp,

@@ -58,10 +58,10 @@ export interface StepView {
   readonly hintInSeconds: number | undefined;
   /** Panes to show in this step: `cluster`, `shell`, `trace`. */
   readonly show: readonly string[];
-  /** The scene of some step is a close-up or a statechart. One beside the debrief alone counts only there. */
-  readonly hasMechanism?: boolean;
   /** After each command, the mechanism on the screen replays what the command has set off. */
   readonly playsSlowly?: boolean | undefined;
+  /** The step is about what its commands set off, so their output never takes the picture's rows. */
+  readonly isToWatch?: boolean;
   /** True if this step is done. Unfinished steps can be skipped too. */
   readonly isStepDone: boolean;
   /** All goals were met; there may be more pages to read. */

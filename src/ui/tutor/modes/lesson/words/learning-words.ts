@@ -57,7 +57,6 @@ const english = {
     goal: (sentence: string) => `Out of reach: “${sentence}”`,
     trying: 'Trying the solution in a copy of your cluster…',
   },
-  toExplanation: (word: string) => `Type \`${word}\` to read the explanation and your task.`,
   otherWay: 'You have solved this. Go `back` to the task to see another solution.',
   /** Questions before an action that cannot be undone. */
   ask: {
@@ -168,7 +167,6 @@ const spanish: LearningWords = {
     goal: (sentence) => `Así ya no se puede cumplir: «${sentence}»`,
     trying: 'Probando la solución en una copia de tu clúster…',
   },
-  toExplanation: (word) => `Escribe \`${word}\` para leer la explicación y tu tarea.`,
   otherWay: 'Esto ya lo resolviste. Vuelve a la tarea con `atrás` para ver otra solución.',
   ask: {
     solution: (how) =>

@@ -37,7 +37,7 @@ function open(lesson: object = {}, parts: Parts = {}) {
       takeBack: () => spy('taken back')(),
     },
     run: { autoplay: { commands: [] }, noteAdvice: spy('counts as a hint'), tryInCopy: async () => undefined },
-    folding: { makeRoomForLastCommand: () => {} },
+    longOutput: { makeRoom: () => {} },
     ...parts,
   }));
   const coach = new Coach(tutor, noteHostOf(tutor), 'overflow' in tutor.view || 'echo' in tutor.view);

@@ -2,48 +2,39 @@ import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { POLICIES } from '../../../../../../src/ui/tutor/core/policy.ts';
 import { LessonAnnouncer } from '../../../../../../src/ui/tutor/modes/lesson/notes/lesson-announcer.ts';
+import { createScrollback } from '../../../../../../src/ui/tutor/prompt/shell/scrollback.ts';
 import { fakeLesson } from '../../../../ink/fake-cluster.ts';
 import { inMode } from '../in-mode.ts';
 import { remarked } from '../remarks.ts';
 
 interface Setting {
   readonly view?: object;
-  readonly isOverflowing?: boolean;
   readonly project?: readonly object[];
-  readonly hidesText?: boolean;
   readonly explained?: readonly string[];
   readonly policy?: object;
 }
 
 /** `after` returns what the announcer does when the lesson has these fields. */
-function announcing({
-  view = {},
-  isOverflowing,
-  project,
-  hidesText = false,
-  explained = [],
-  policy = POLICIES.lesson,
-}: Setting = {}) {
+function announcing({ view = {}, project, explained = [], policy = POLICIES.lesson }: Setting = {}) {
   const log: string[] = [];
   let lesson = fakeLesson;
   const shell = {
+    terminal: { scrollback: createScrollback() },
     tell: ({ key, tone }: { key?: string; tone: string }) => log.push(key ?? tone),
     takeBack: (key: string) => log.push(`take back ${key}`),
   };
   const state = { language: 'en' };
   const host = {
-    isOverflowing: () => isOverflowing,
     progress: () => ({ explained: () => explained, keepExplained: (id: string) => log.push(`keep ${id}`) }),
     run: () => ({
       recheck: async () => ({ command: 'ls', output: '' }),
       extension: project && { takeNotes: () => project },
     }),
     shell: () => shell,
-    folding: {
-      hidesText: () => hidesText,
+    longOutput: {
       reply: () => log.push('reply'),
-      makeRoomFor: () => log.push('room'),
-      makeRoomForLastCommand: () => log.push('room for command'),
+      makeRoom: () => log.push('room'),
+      showPicture: () => log.push('picture'),
     },
   };
   const announcer = new LessonAnnouncer(
@@ -99,20 +90,13 @@ test('the recheck is printed once after the repair, and taken back with it', asy
   expect(undone).toEqual(['take back recheck']);
 });
 
-const [plain, repeating] = [{ key: 'plain' }, { key: 'repeating', repeatsText: true }];
-
-test.each<[Setting, boolean, string[]]>([
-  [{ project: [] }, false, []],
-  [{ project: [plain], isOverflowing: true }, false, ['plain', 'room for command']],
-  [{ project: [plain, repeating] }, true, ['plain']],
-  [{ project: [repeating], hidesText: true }, true, ['repeating']],
-  [
-    { project: [plain, repeating], isOverflowing: true },
-    true,
-    ['plain', 'take back explanation', 'hint', 'room for command'],
-  ],
-])("a project's notes %j at a new step (%s) lead to %j", async (setting, isNewStep, expected) => {
-  expect(await announcing(setting).after({ isSolved: true }, isNewStep)).toEqual(expected);
+test.each<[object[], object, boolean, string[]]>([
+  [[], {}, false, []],
+  [[{ key: 'failed' }], {}, false, ['failed', 'room']],
+  [[{ key: 'failed' }], {}, true, ['failed']],
+  [[{ key: 'passed' }], { kind: 'do', isStepDone: true }, false, ['passed', 'picture']],
+])("a project's notes %j in %j at a new step (%s) lead to %j", async (project, lesson, isNewStep, expected) => {
+  expect(await announcing({ project }).after({ isSolved: true, ...lesson }, isNewStep)).toEqual(expected);
 });
 
 test('underlining is explained once, at a new step with a new term', async () => {

@@ -5,7 +5,7 @@ import type { NoteHost } from '../../../../../../src/ui/tutor/modes/lesson/notes
 export const noteHostOf = (tutor: Tutor): NoteHost => ({
   shell: () => tutor.shell,
   run: () => tutor.run,
-  folding: tutor.folding,
+  longOutput: tutor.longOutput,
   isOverflowing: () => Boolean(tutor.view.overflow?.(tutor.model()).above),
   progress: () => Object.assign({ explained: () => [], keepExplained() {} }, tutor.options.lessons),
 });
