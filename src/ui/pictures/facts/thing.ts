@@ -101,6 +101,10 @@ export interface Detail {
   readonly usedShare?: number | undefined;
   /** It has a value that is never drawn. Dots stand in its place. */
   readonly isMasked?: boolean | undefined;
+  /** A plain `kubectl get` prints it, so it stays while the cause is secret. */
+  readonly isSymptom?: boolean | undefined;
+  /** It stands for the details of its kind that no command has shown yet, and its text has a `?`. */
+  readonly isUnknown?: boolean | undefined;
 }
 
 /** A version of a workload's pods. */
@@ -169,7 +173,7 @@ export interface Owner extends Thing {
   readonly owners: readonly Owner[];
 }
 
-/** A link that exists now, between the keys of two things. */
+/** A link that exists now, between the keys of two things. With the health `unknown`, it is only meant to exist, and is drawn with a `?`. */
 export interface Link extends State {
   /**
    * `traffic`: a request would take it. It is `broken` if it leads to a pod that cannot answer or to a route that its Gateway refuses, or if the latest request has ended on it.

@@ -1,10 +1,10 @@
 /** Changes every thing of a scene in one way, and keeps the arrangement. */
-import type { Component, Owner, Pods, Thing } from '../facts/thing.ts';
+import type { Component, Owner, Pods, Thing, Visitor } from '../facts/thing.ts';
 import type { ClusterScene, Group } from './cluster-scene.ts';
 
-type Change = (thing: Thing) => Partial<Pick<Thing, 'details' | 'health' | 'name'>>;
+type Change = (thing: Thing) => Partial<Omit<Thing, 'key' | 'shape'> & Pick<Visitor, 'answer'>>;
 
-export function mapThings(scene: ClusterScene, change: Change): ClusterScene {
+export function mapThings<Scene extends ClusterScene>(scene: Scene, change: Change): Scene {
   const one = <Each extends Thing>(thing: Each): Each => ({ ...thing, ...change(thing) });
   const inBox = (pods: Pods): Pods => ({ ...pods, listed: pods.listed.map(one) });
   const owner = (each: Owner): Owner => ({ ...one(each), pods: inBox(each.pods), owners: each.owners.map(owner) });

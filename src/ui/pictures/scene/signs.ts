@@ -1,6 +1,6 @@
 /** The signs of the scene, in every medium. A state never has a colour alone. */
 import { glyphs } from '../../words/health.ts';
-import type { Lifecycle } from '../facts/thing.ts';
+import type { Lifecycle, Link } from '../facts/thing.ts';
 import type { Note } from './cluster-scene.ts';
 
 export const podSigns: Readonly<Record<Lifecycle, string>> = {
@@ -14,6 +14,11 @@ export const podSigns: Readonly<Record<Lifecycle, string>> = {
   done: '⊘',
   gone: '◌',
 };
+
+/** The sign at the end of a link on which requests end, or that no command has shown yet. */
+export function signOfLink({ health }: Link): string | undefined {
+  return health === 'broken' || health === 'unknown' ? glyphs[health] : undefined;
+}
 
 export function signOfNote({ health, moment }: Note): string {
   if (moment === 'mended') return '✓';

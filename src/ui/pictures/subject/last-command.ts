@@ -1,4 +1,4 @@
-/** What the last typed line has read and changed. */
+/** What a typed line has read, changed and printed. */
 import type { TypedCommand } from '../../../sim/cluster/world.ts';
 import type { Selector } from '../../../sim/k8s/api/selector.ts';
 
@@ -13,6 +13,19 @@ export interface LastCommand {
   readonly call?: PodCall | undefined;
   /** What it has asked for with `--as`: the request that was refused, or else the first. */
   readonly access?: Access | undefined;
+}
+
+/** A line that the learner has typed in search of a cause. */
+export interface Look extends Pick<LastCommand, 'changed' | 'read'> {
+  /** The keys of the pods that have answered its requests. Their pages may be in its output. */
+  readonly servers: ReadonlySet<string>;
+  /** Those of its output, by `wordsIn`. */
+  readonly words: ReadonlySet<string>;
+}
+
+/** In lower case. A name, an address and a quantity are one word each. */
+export function wordsIn(text: string): string[] {
+  return text.toLowerCase().match(/[\p{L}\p{N}]+(?:[._-][\p{L}\p{N}]+)*/gu) ?? [];
 }
 
 /** A request such as `exec` or `logs`, which the API server passes on to a pod's node. */
@@ -43,6 +56,8 @@ export interface Mark {
   readonly object?: { readonly target: string; readonly uid: string } | undefined;
   /** Set if it came in a list or a watch. Without a label selector, it picks everything. */
   readonly selector?: Selector | undefined;
+  /** It came as a row of a table, without its other fields. */
+  readonly isRow?: boolean | undefined;
 }
 
 /** A list with a label selector that the user has asked for. */

@@ -6,7 +6,7 @@ import type { World } from '../../../sim/cluster/world.ts';
 import type { Language } from '../../../sim/lib/language.ts';
 import { entriesOf } from './entries.ts';
 import type { Focus } from './focus.ts';
-import type { LastCommand } from './last-command.ts';
+import type { LastCommand, Look } from './last-command.ts';
 
 export interface Subject {
   /** The cluster on screen, which may be a past one. */
@@ -18,6 +18,8 @@ export interface Subject {
   readonly entries: readonly Entry[];
   /** The last one at the moment of `world`. */
   readonly lastCommand?: LastCommand | undefined;
+  /** The lines since the cause became secret, oldest first. */
+  readonly looks?: readonly Look[] | undefined;
 }
 
 export function subjectOf(world: World, focus: Focus | undefined, language: Language): Subject {

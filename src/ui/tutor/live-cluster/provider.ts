@@ -344,7 +344,8 @@ export class WorldProvider implements ClusterProvider {
   }
 
   #subjectOf(world: World, focus: Focus | undefined, language: Language): Subject {
-    return { ...subjectOf(world, focus, language), lastCommand: this.#footprints.lastIn(world) };
+    const looks = this.#footprints.looksIn(world, focus?.isSecret === true);
+    return { ...subjectOf(world, focus, language), lastCommand: this.#footprints.lastIn(world), looks };
   }
 
   /** The goals' requests were sent in the present, and say nothing about an earlier moment. */
@@ -384,8 +385,14 @@ export class WorldProvider implements ClusterProvider {
         }
         // A follower who has just arrived must not query a cluster that is still catching up.
         this.#passWithSpeaker(Number.POSITIVE_INFINITY);
-        const run = () => this.#clock.lendTo(() => opened.run(line, write, signal));
-        return this.#recorder.record(line, opened, () => this.#footprints.record(opened, run));
+        const run = (print: (text: string) => void) => {
+          const writeBoth: typeof write = (text, ...rest) => {
+            print(text);
+            return write(text, ...rest);
+          };
+          return this.#clock.lendTo(() => opened.run(line, writeBoth, signal));
+        };
+        return this.#recorder.record(line, opened, () => this.#footprints.record(opened, run, this.#isSecret));
       },
     };
   }

@@ -9,6 +9,8 @@ import { linksOfUse } from '../../../../src/ui/pictures/facts/objects/use-links.
 import { justDeletedPods } from '../../../../src/ui/pictures/facts/pods/deleted.ts';
 import { podOf } from '../../../../src/ui/pictures/facts/pods/pod-of.ts';
 import type { Detail, Thing } from '../../../../src/ui/pictures/facts/thing.ts';
+import { byOwnerOf } from '../../../../src/ui/pictures/scene/by-owner/by-owner-of.ts';
+import { thingsOf } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
 import type { Focus } from '../../../../src/ui/pictures/subject/focus.ts';
 import { all } from '../../../../src/ui/pictures/subject/objects.ts';
 import { subjectOf } from '../../../../src/ui/pictures/subject/subject.ts';
@@ -92,7 +94,8 @@ test('a value is in its ConfigMap, and in each pod as its container has it', asy
   expect(usesOf(subject(), 'pod/default/env')).toEqual({ settings: [today], claims: [] });
 
   const secret = focusOn([today], {}, true);
-  expect([line(today, secret), links([today], secret)]).toEqual(['today', []]);
+  const drawn = byOwnerOf(subject(secret));
+  expect([thingsOf(drawn).map(lineOf), drawn.links]).toEqual([['today; (values: ?)'], []]);
   expect(usesOf(subject(secret), 'pod/default/env').settings).toEqual([]);
 
   await type('kubectl delete configmap today');

@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import { ownerThingOf } from '../../../../src/ui/pictures/facts/pods/owner-of.ts';
 import { podOf, podsOf, revisionOf, unlistedPodsOf } from '../../../../src/ui/pictures/facts/pods/pod-of.ts';
 import type { DetailKind, Pod, Thing } from '../../../../src/ui/pictures/facts/thing.ts';
+import { byOwnerOf } from '../../../../src/ui/pictures/scene/by-owner/by-owner-of.ts';
+import { thingsOf } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
 import { podsOfEntry, workloadNamed } from '../../../../src/ui/pictures/subject/workloads.ts';
 import { boxesOf } from '../scene/outline.ts';
 import { lessonOf, openCluster } from '../scene/path-cluster.ts';
@@ -19,6 +21,10 @@ async function open() {
   const { subject, world } = cluster;
   return {
     ...cluster,
+    async secretDetails(target: string) {
+      const things = thingsOf(byOwnerOf(await subject(lessonOf([target]), true)));
+      return things.find(({ key }) => key === target.replace('/', '/default/'))?.details ?? [{ kind: 'not drawn' }];
+    },
     async owner(target: string, isSecret = false) {
       const object = workloadNamed(world, target);
       if (!object) throw new Error(`${target} does not exist`);
@@ -81,7 +87,7 @@ test('StatefulSets and DaemonSets have revisions, and so have the workloads behi
 });
 
 test('a pod shows its containers, labels, probes and resources, and none of them while the cause is secret', async () => {
-  const { pod, run } = await open();
+  const { pod, run, secretDetails } = await open();
   await run(
     create(`{ apiVersion: v1, kind: Pod, metadata: { name: web, labels: { app: web, pod-template-hash: x } }, spec: {
       initContainers: [{ name: first, image: "busybox:1.36", command: ["true"] }],
@@ -95,7 +101,7 @@ test('a pod shows its containers, labels, probes and resources, and none of them
   expect(rowsOf(web, 'label')).toEqual(['app web']);
   expect(rowsOf(web, 'probe')).toEqual(['readiness GET /ready fails', 'liveness TCP 80 passes']);
   expect(rowsOf(web, 'resource')).toEqual(['requests 32Mi', expect.stringMatching(/^uses \d+Mi, limit 64Mi$/)]);
-  expect((await pod('pod/web', true)).details.map(({ kind }) => kind)).toEqual(['node']);
+  expect((await secretDetails('pod/web')).map(({ kind }) => kind)).toEqual(['node']);
   expect(rowsOf(await pod('pod/bare'), 'probe')).toEqual([]);
   expect(rowsOf(await pod('pod/bare', false, 'probes'), 'probe')).toEqual(['no probes']);
 });
@@ -119,12 +125,12 @@ test('a pod is never green while no container runs, and a container that outlive
 });
 
 test('a Job counts its completions, and a CronJob has its latest Jobs and its next run', async () => {
-  const { owner, run } = await open();
+  const { owner, run, secretDetails } = await open();
   await run(`kubectl create cronjob tick --image=busybox:1.36 --schedule='* * * * *' -- true`, 'sleep 120');
   const cronJob = await owner('cronjob/tick');
   expect(boxesOf(cronJob).slice(0, 2)).toEqual(['1/1 done', '1/1 done']);
   expect(rowsOf(cronJob, 'remark')).toEqual([expect.stringMatching(/^next run in \d+ s$/)]);
-  expect((await owner('cronjob/tick', true)).details).toEqual([]);
+  expect(await secretDetails('cronjob/tick')).toEqual([]);
 });
 
 test('of many pods a box lists some, and among them those in trouble', () => {

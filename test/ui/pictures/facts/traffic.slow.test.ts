@@ -8,8 +8,10 @@ import { calleesOf } from '../../../../src/ui/pictures/facts/traffic/callees.ts'
 import { callersOf } from '../../../../src/ui/pictures/facts/traffic/callers.ts';
 import { entranceThingOf } from '../../../../src/ui/pictures/facts/traffic/entrances.ts';
 import { backendsOf } from '../../../../src/ui/pictures/facts/traffic/services.ts';
-import { trafficOf } from '../../../../src/ui/pictures/facts/traffic/traffic-of.ts';
 import { wallOf } from '../../../../src/ui/pictures/facts/traffic/wall.ts';
+import { byOwnerOf } from '../../../../src/ui/pictures/scene/by-owner/by-owner-of.ts';
+import { thingsOf } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
+import { knownTrafficOf } from '../../../../src/ui/pictures/scene/secrecy/known-links.ts';
 import type { Focus } from '../../../../src/ui/pictures/subject/focus.ts';
 import { subjectOf } from '../../../../src/ui/pictures/subject/subject.ts';
 import { focusOn, lessonOf } from '../scene/path-cluster.ts';
@@ -48,11 +50,13 @@ async function open(spec = 'workers: 1') {
   const look = async (lesson?: Focus['lesson'], isSecret = false, targets = ['service/default/web']) => {
     const subject = subjectOf(world, lesson && (await focusOn(world, lesson, isSecret)), 'en');
     const callers = callersOf(subject);
-    const traffic = trafficOf(subject, callers, targets);
-    const signs = { good: '→', unrevealed: '?', warning: '▲' };
+    const traffic = knownTrafficOf(subject, callers, targets);
+    const signs = { good: '→', unrevealed: '•', unknown: '?', warning: '▲' };
     const signOf = (health: string) => Object.entries(signs).find(([each]) => each === health)?.[1] ?? '✗';
     return {
       ...traffic,
+      /** As the scene has it, which is where secrets are taken out. */
+      drawn: (key: string) => thingsOf(byOwnerOf(subject)).find((thing) => thing.key === key),
       subject,
       callers,
       visitor: callers[0]?.visitor,
@@ -71,8 +75,9 @@ describe('a Service', { timeout: 60_000 }, () => {
     await run(10, web, client, `${expose} --selector=app=wbe`);
     expect(backendsOf(world, 'service/default/web')).toEqual(['deployment/default/web']);
     const secret = await look(lesson, true);
-    expect(secret).toMatchObject({ visitor: { word: 'refused' }, wires: ['client ? web'] });
-    expect(secret.thing()).toMatchObject({ health: 'unrevealed', word: '', details: [] });
+    const unknown = ['client • web', 'web ? web-', 'web ? web-'];
+    expect(secret).toMatchObject({ visitor: { word: 'refused' }, wires: unknown });
+    expect(secret.drawn('service/default/web')).toMatchObject({ health: 'unrevealed', word: '', details: [] });
     const told = await look(lesson);
     expect(told.wires).toEqual(['client ✗ web']);
     expect(told.thing()).toMatchObject({ health: 'broken', word: 'no endpoints' });
@@ -80,7 +85,7 @@ describe('a Service', { timeout: 60_000 }, () => {
     await run(3, 'kubectl set selector service web app=web');
     const wires = ['client → web', 'web → web-', 'web → web-'];
     expect(await look(lesson)).toMatchObject({ visitor: { word: '200 OK' }, wires });
-    expect((await look(lesson, true)).wires).toEqual(['client ? web']);
+    expect((await look(lesson, true)).wires).toEqual(unknown);
     expect((await look(lessonOf([], [{ ...reach, status: 0 }]))).visitor?.word).toBe('gets through');
     await run(3, 'kubectl create service clusterip other --tcp=80');
     expect((await look(lessonOf(['pod/client', 'service/other'], [reach]))).visitor?.word).toBe('');
@@ -189,7 +194,8 @@ describe('a visitor', { timeout: 60_000 }, () => {
     expect((await look(lessonOf(['deployment/other']))).callers).toEqual([]);
     expect((await look(lessonOf(['deployment/web']), true)).callers).toEqual([]);
     const secret = await look(lessonOf(['pod/visitor', 'service/web']), true);
-    expect([stripOf(secret.visitor, 4), secret.visitor?.answer, secret.trips]).toEqual(['####', '', []]);
+    expect([stripOf(secret.visitor, 4), secret.trips]).toEqual(['####', []]);
+    expect(secret.drawn('pod/default/visitor')).toMatchObject({ answer: '' });
     await run(12, 'kubectl -n kube-system scale deployment coredns --replicas=0', 'sleep 15');
     expect(stripOf((await look()).visitor, 8)).toBe('xxxxxxxx');
   });
@@ -360,7 +366,11 @@ describe('the way of a request', { timeout: 60_000 }, () => {
     await run(10, 'kubectl -n kube-system scale deployment coredns --replicas=0');
     expect((await look(lesson, false, ['dns'])).wires).toEqual([]);
     expect((await look(lesson)).thing('dns').isMissing).toBe(true);
-    expect((await look(lesson, true)).thing('dns')).toMatchObject({ health: 'unrevealed', details: [] });
+    expect((await look(lesson, true)).drawn('dns')).toMatchObject({
+      health: 'unrevealed',
+      details: [],
+      isMissing: false,
+    });
   });
 
   test.each([
@@ -377,7 +387,8 @@ describe('the way of a request', { timeout: 60_000 }, () => {
     expect(await wall(['service/web'])).toMatchObject({ name: 'staff', word });
     expect(rowsOf(await wall(['service/web']))).toEqual(['run=till 80 may enter', 'lets nothing out']);
     expect(await wall(['service/web'], true)).toBeUndefined();
-    expect(await wall(['netpol/staff', 'service/web'], true)).toMatchObject({ word: '', details: [] });
+    const named = await look(lessonOf(['netpol/staff', 'service/web']), true);
+    expect(named.drawn('networkpolicy/default/staff')).toMatchObject({ word: '', details: [{ isUnknown: true }] });
     expect((await look(lessonOf(['pod/client', 'service/web']))).wires).toEqual(['client → web', wire, wire]);
     expect((await look(lessonOf(['pod/till', 'service/web']))).wires).not.toContain('web ✗ web-');
   });

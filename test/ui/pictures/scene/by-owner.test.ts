@@ -23,12 +23,11 @@ const tier = (name: string, rest = '') => [
 test('a Service stands above the workload that it is meant for, and above the others that it picks once that is no secret', async () => {
   const { line, run } = await openCluster();
   const lesson = lessonOf(['pod/client', 'service/web']);
-  const noWires = 'Wires are hidden, so that they give nothing away';
   const both = async () => [await line(lesson, true), await line(lesson)];
   await run(web, client, 'kubectl expose deployment web --port=80 --selector=app=wbe');
-  expect(await both()).toEqual([`client → (web)[web 2/2]; ${noWires}`, 'client → (web)[web 2/2]']);
+  expect(await both()).toEqual(['client → (web)[web 2/2]', 'client → (web)[web 2/2]']);
   await run('kubectl run green --image=nginx:1.27 -l app=wbe');
-  expect(await both()).toEqual([`client → (web)[web 2/2]; ${noWires}`, 'client → (web)[web 2/2]<green>']);
+  expect(await both()).toEqual(['client → (web)[web 2/2]', 'client → (web)[web 2/2]<green>']);
   await run('kubectl delete service web', 'kubectl create service externalname web --external-name=web.example');
   expect(await both()).toEqual(['client → (web)', 'client → (web)']);
 });
@@ -45,7 +44,7 @@ test('while the cause is secret, a Service that picks several workloads has thei
       '{ apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: { name: shut }, spec: { podSelector: {} } }',
     ),
   );
-  expect(await line(lessonOf(['service/menu']), true)).toMatch(/^\(menu\)<\w{5} \w{5}>; Wires are hidden/);
+  expect(await line(lessonOf(['service/menu']), true)).toMatch(/^\(menu\)<\w{5} \w{5}>$/);
   expect(await line(lessonOf(['service/menu']))).toBe('(menu)[blue 1/1][green 1/1]');
   expect(await line(lessonOf(['deploy/blue', 'deploy/green', 'netpol/shut']))).toBe(
     '#shut[blue 1/1] → #shut[green 1/1]',

@@ -2,6 +2,7 @@
 
 import { expect } from 'vitest';
 import type { Lesson } from '../../../../src/lessons/format/lesson/lesson.ts';
+import { followedCommandsAt } from '../../../../src/lessons/run/script/demonstration.ts';
 import { isHypothesis } from '../../../../src/lessons/run/verdicts.ts';
 import { LANGUAGES } from '../../../../src/sim/lib/language.ts';
 import { drawScene } from '../../../../src/ui/ink/scene/draw-scene.ts';
@@ -102,22 +103,30 @@ export function expectSceneShowsRepair(cluster: ClusterProvider): void {
   }
 }
 
-/** While the learner is asked for a suspect, neither arrangement has a cause, a wire to a pod, a broken link, or evidence beyond the symptom. */
+/** While the learner is asked for a suspect, neither arrangement has a cause or a broken link. Until a command shows them, it has no known wire to a pod, and no evidence beyond the symptom. */
 export function expectSceneHidesAnswer(lesson: Lesson, view: LessonView, cluster: ClusterProvider): void {
   const ask = lesson.steps[view.stepIndex]?.ask;
   if (!ask || !isHypothesis(ask) || view.question?.chosen !== undefined || view.isSolved) return;
+  const typed = lesson.steps.slice(0, view.stepIndex + 1).flatMap((_, index) => followedCommandsAt(lesson, index));
+  const hasLooked = typed.some((line) => /\b(curl|describe|exec|endpoint\w*|yaml|json\w*|wide|labels)\b/.test(line));
   for (const scene of [cluster.scene('en'), cluster.scene('en', true)]) {
     expect(scene.notes.filter(({ moment }) => moment === 'cause')).toEqual([]);
-    for (const evidence of ask.evidence) expect(beyondSymptom(scene)).not.toContain(evidence);
     const links = isOfCluster(scene) ? scene.links : [];
-    expect(links.filter(({ from, kind }) => kind === 'traffic' && from.startsWith('service/'))).toEqual([]);
+    const wires = links.filter(({ from, kind }) => kind === 'traffic' && from.startsWith('service/'));
+    expect(wires.filter(({ health }) => health !== 'unknown' && health !== 'unrevealed')).toEqual([]);
+    if (!hasLooked) expect(wires.filter(({ health }) => health !== 'unknown')).toEqual([]);
+    for (const evidence of ask.evidence) expect(beyondSymptom(scene, hasLooked)).not.toContain(evidence);
     expect(links.filter(({ health, kind }) => kind === 'traffic' && health === 'broken')).toEqual([]);
   }
 }
 
 /** The words of a scene without what `kubectl get` prints: the names, the states and the notes on symptoms. */
-function beyondSymptom(scene: Scene): string {
-  const details = drawnThingsOf(scene).flatMap((thing) => thing.details);
+function beyondSymptom(scene: Scene, hasLooked: boolean): string {
+  // Where the lesson has had the learner look at a thing, a detail of the subject has taken the place of its `?`.
+  const shown = hasLooked && isOfCluster(scene) ? scene.askedDetails : [];
+  const details = drawnThingsOf(scene).flatMap((thing) =>
+    thing.details.filter(({ isUnknown, kind }) => !isUnknown && !shown.includes(kind)),
+  );
   return [
     ...scene.notes.flatMap(({ moment, text }) => (moment === 'symptom' ? [] : text)),
     ...details.flatMap(({ name, value, word = '' }) => [`${name}=${value}`, `${name}: ${value}`, word]),

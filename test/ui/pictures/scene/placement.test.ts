@@ -53,8 +53,9 @@ test('nodes show their taints and the labels that a DaemonSet selects by', async
   expect(drawn(asked, 9)).toMatch(/taint team=b .* taint .*\n.*disk=ssd .* …control-plane/);
   expect(drawn(asked, 4)).toMatch(/taint team=b .* …control-plane/);
   expect(drawn(asked, 9)).toContain('[ DaemonSet agent · 1/1 ] +1 that would not be replaced');
-  for (const { nodes, objects } of [await scene([]), await scene(['taints'], true)])
-    expect([...nodes, ...objects].map(placementOf)).toEqual([[], [], [], []]);
+  const [unasked, secret] = [await scene([]), await scene(['taints'], true)];
+  expect([...unasked.nodes, ...unasked.objects].map(placementOf)).toEqual([[], [], [], []]);
+  expect([...secret.nodes, ...secret.objects].map(placementOf)).toEqual([...Array(4).fill(['taints: ?']), []]);
 
   await run('kubectl delete pods --field-selector spec.nodeName=node-1 --wait=false');
   expect((await scene([])).plane.missingCount).toBe(0);

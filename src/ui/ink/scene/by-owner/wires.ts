@@ -3,6 +3,7 @@
 import { isTrouble, type Link } from '../../../pictures/facts/thing.ts';
 import type { Arranged } from '../../../pictures/scene/cluster-scene.ts';
 import { emphasisOf } from '../../../pictures/scene/emphasis.ts';
+import { signOfLink } from '../../../pictures/scene/signs.ts';
 import { cellsAlong, type Point } from '../../canvas.ts';
 import type { Style } from '../../theme.ts';
 import { stateStyles } from '../parts/look.ts';
@@ -30,12 +31,19 @@ interface Stroke {
   readonly style: Style;
   readonly isDashed: boolean;
   readonly isBroken: boolean;
+  /** It stands in the place of the head. */
+  readonly sign?: string | undefined;
 }
 
 function strokeOf(links: readonly Link[], scene: Arranged): Stroke {
   const link = leadingOf(links);
   if (link && isTrouble(link))
-    return { style: stateStyles[link.health], isDashed: true, isBroken: link.health === 'broken' };
+    return {
+      style: stateStyles[link.health],
+      isDashed: true,
+      isBroken: link.health === 'broken',
+      sign: signOfLink(link),
+    };
   const isMended = link !== undefined && emphasisOf(link.to, scene) === 'mended';
   return { style: isMended ? 'good' : 'plain', isDashed: false, isBroken: false };
 }
@@ -43,8 +51,8 @@ function strokeOf(links: readonly Link[], scene: Arranged): Stroke {
 /** `─▸`, `╌▸` or `╌✗` within a row; empty without a link. */
 export function arrowOf(links: readonly Link[], scene: Arranged, head = '▸'): Phrase {
   if (links.length === 0) return [];
-  const { isBroken, isDashed, style } = strokeOf(links, scene);
-  const [line, end] = [isDashed ? '╌' : '─', isBroken ? '✗' : head];
+  const { isDashed, sign, style } = strokeOf(links, scene);
+  const [line, end] = [isDashed ? '╌' : '─', sign ?? head];
   return [span(head === '◂' ? end + line : line + end, style)];
 }
 
@@ -70,6 +78,6 @@ export function drawWires(sheet: Sheet, wires: readonly Wire[], scene: Arranged,
     // A broken wire has its cross where it parts from the whole ones.
     const isOwn = (cell: Point) => !wire.isBroken || !whole.some(({ x, y }) => x === cell.x && y === cell.y);
     const end = wire.cells.findLast(isOwn);
-    if (end) sheet.put(end.x, end.y, wire.isBroken ? '✗' : wire.head, taken.includes(wire) ? tripStyle : wire.style);
+    if (end) sheet.put(end.x, end.y, wire.sign ?? wire.head, taken.includes(wire) ? tripStyle : wire.style);
   }
 }

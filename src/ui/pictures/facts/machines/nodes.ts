@@ -8,7 +8,7 @@ import type { NodeView } from '../../../cluster/parts-view.ts';
 import { allocatableOf, requestedBy } from '../../close-ups/scheduler/loads.ts';
 import { hasEntry, namesOfEntries } from '../../subject/entries.ts';
 import { all, named, textAt } from '../../subject/objects.ts';
-import { remark } from '../remark.ts';
+import { printedRemark, remark } from '../remark.ts';
 import {
   broken,
   type Detail,
@@ -76,13 +76,12 @@ export function nodeBoxOf(machines: Machines, view: NodeView, pods: Pods): NodeB
         : part.name === 'kubelet' || node || part.standIn;
     return isShown ? thing : [];
   });
-  const remarks = remarksOf(machines, view, node).map(({ health, word }) => remark(word, health));
-  const details = [...remarks, ...loadsOf(machines, node), ...placementOfNode(machines, node)];
+  const details = [...remarksOf(machines, view, node), ...loadsOf(machines, node), ...placementOfNode(machines, node)];
   return { ...machineThingOf(machines, view, node), pods, parts, details };
 }
 
-function remarksOf(machines: Machines, view: NodeView, node: Node | undefined): State[] {
-  const { entries, isSecret, words, world } = machines;
+function remarksOf(machines: Machines, view: NodeView, node: Node | undefined): Detail[] {
+  const { entries, words, world } = machines;
   const isUnreachable = failedRequests(machines).some(
     (goal) => goal.kind === 'answers' && goal.path.includes(`/nodes/${view.name}/`),
   );
@@ -90,18 +89,18 @@ function remarksOf(machines: Machines, view: NodeView, node: Node | undefined): 
   const version = namesOfEntries(entries, 'node', 'machine').includes(view.name) ? versionOf(node) : '';
   const isOtherVersion = version !== '' && all(world, 'Node').some((other) => versionOf(other) !== version);
   const told = [
-    ...(isUnreachable ? [broken(`kubectl logs ${words.fails}`)] : []),
-    ...(isOtherVersion ? [{ ...unrevealed, word: version }] : []),
+    ...(isUnreachable ? [printedRemark(`kubectl logs ${words.fails}`, 'broken')] : []),
+    ...(isOtherVersion ? [printedRemark(version, 'unrevealed')] : []),
   ];
-  if (isSecret || view.health === 'off') return told;
+  if (view.health === 'off') return told;
   const pressures = (node?.status?.conditions ?? []).filter(
     ({ type, status }) => type !== 'Ready' && status === 'True',
   );
-  return [
+  const states = [
     ...pressures.map(({ type }) => warning(type)),
     ...(hasEntry(entries, 'pod-network') ? podNetworkOf(machines, view.name) : []),
-    ...told,
   ];
+  return [...states.map(({ health, word }) => remark(word, health)), ...told];
 }
 
 /** A machine's range of pod addresses, and whether it has routes to the other ranges. */
@@ -127,8 +126,8 @@ export function hasOwnScheduler({ focus }: Pick<Machines, 'focus'>): boolean {
 
 /** What a scheduler counts: the requests of the pods of all namespaces, against the node's size. Beside it is what these pods use, which it ignores. */
 function loadsOf(machines: Machines, node: Node | undefined): Detail[] {
-  const { entries, isSecret, words, world } = machines;
-  const isAsked = hasEntry(entries, 'resources') && !isSecret;
+  const { entries, words, world } = machines;
+  const isAsked = hasEntry(entries, 'resources');
   if (!node || !(isAsked || hasOwnScheduler(machines))) return [];
   const pods = all(world, 'Pod').filter(({ spec }) => spec.nodeName === node.metadata.name);
   const usage = isAsked ? usageOf(world.kernel.state, pods) : undefined;

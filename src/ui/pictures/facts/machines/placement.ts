@@ -10,9 +10,8 @@ import { machineWordsIn } from './words.ts';
 
 const mostOfSort = 3;
 
-/** A plain `kubectl get` prints no taint, so they are left out while the cause is secret. */
-export function showsPlacement({ entries, focus }: Subject): boolean {
-  return hasEntry(entries, 'taints') && !focus?.isSecret;
+export function showsPlacement({ entries }: Subject): boolean {
+  return hasEntry(entries, 'taints');
 }
 
 /** Of its many labels, a node shows those whose keys the subject's workloads select by. */

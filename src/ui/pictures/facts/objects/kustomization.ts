@@ -20,13 +20,12 @@ export const isKustomization = (target: string) => target.startsWith('file/') &&
 const folderOf = (world: World, target: string) => pathOfFile(world, target)?.replace(FILE_NAME, '');
 
 export function kustomizationThingOf(subject: Subject, target: string): Thing {
-  const { entries, focus, language, world } = subject;
+  const { entries, language, world } = subject;
   const words = objectWordsIn[language];
   const folder = folderOf(world, target);
   const name = excerptOf(baseName(folder ?? target.replace(FILE_NAME, '')));
   const names = { key: target, shape: 'file', kind: '', name, details: [] } as const;
   if (folder === undefined) return { ...names, ...emptyPlace(words.notYet) };
-  if (focus?.isSecret) return { ...names, ...neutral('') };
   const built = builtFolderAt(world, folder);
   if (built.kind !== 'built') return { ...names, ...(built.kind === 'failed' ? warning(words.noBuild) : neutral('')) };
   const objects = describedIn(world, built.manifests);

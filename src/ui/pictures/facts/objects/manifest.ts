@@ -30,7 +30,6 @@ export function fileThingOf(subject: Subject, target: string): Thing {
   const words = objectWordsIn[subject.language];
   const names = { key: target, shape: 'file', kind: '', name: excerptOf(shortName(target)), details: [] } as const;
   if (contentAt(subject.world, target) === undefined) return { ...names, ...emptyPlace(words.notYet) };
-  if (subject.focus?.isSecret) return { ...names, ...neutral('') };
   const first = worstOf(comparedObjectsOf(subject, target));
   if (!first) return { ...names, ...warning(words.noManifest) };
   return { ...names, health: first.health, word: first.word, details: firstRows(first.details, words) };

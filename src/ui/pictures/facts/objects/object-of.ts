@@ -74,7 +74,6 @@ export function objectThingOf(subject: Subject, target: string): Thing {
   // Users and groups are only names in a certificate or a token.
   if (!object) return { ...names, ...(kind === 'user' || kind === 'group' ? unrevealed : absenceOf(subject, target)) };
   const status = statusOf(subject, object);
-  if (subject.focus?.isSecret) return { ...names, ...status };
   return { ...names, ...status, ...contentOf(subject, object, shape, status) };
 }
 
@@ -128,6 +127,5 @@ function detailOfRule(rule: unknown): Detail {
 
 /** The values, mounts and files that a pod's containers really have. @param pod  may have been deleted a moment ago */
 export function usedDetailsOf(subject: Subject, pod: ApiPod): Detail[] {
-  if (subject.focus?.isSecret) return [];
   return [...valueDetailsOf(subject, pod), ...mountDetailsOf(subject, pod), ...fileDetailsOf(subject, pod)];
 }

@@ -10,7 +10,7 @@ import { objectWordsIn } from './words.ts';
 const mostRevisions = 4;
 
 export function releaseThingOf(subject: Subject, target: string): Thing {
-  const { focus, language, world } = subject;
+  const { language, world } = subject;
   const words = objectWordsIn[language];
   const { namespace, name } = partsOfTarget(target);
   const revisions = all(world, 'Secret', namespace)
@@ -29,5 +29,5 @@ export function releaseThingOf(subject: Subject, target: string): Thing {
     .map((each) => (each.status === 'superseded' ? each.version : `${each.version} (${each.status})`));
   const listed = revisions.length > mostRevisions + 1 ? ['…', ...earlier] : earlier;
   const remark: Detail = { kind: 'remark', name: '', value: '', word: words.earlier(listed.join(', ')) };
-  return { ...names, ...state, details: focus?.isSecret || earlier.length === 0 ? [] : [remark] };
+  return { ...names, ...state, details: earlier.length === 0 ? [] : [remark] };
 }

@@ -1,4 +1,4 @@
-/** The links of kind `use`. Each exists only while it is true, and `kubectl get` tells almost none of them. */
+/** The links of kind `use`. Each exists only while it is true. */
 import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
 import { liveContainersOf } from '../../../../sim/cluster/observe/pod-contents.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
@@ -17,9 +17,7 @@ type Drawn = ReadonlyMap<string, Thing>;
 /** @returns the links of kind `use` between these things */
 export function linksOfUse(subject: Subject, things: readonly Thing[]): Link[] {
   const drawn: Drawn = new Map(things.map((thing) => [thing.key, thing]));
-  const all = subject.focus?.isSecret
-    ? things.flatMap((thing) => (thing.shape === 'claim' ? referenceLinksOf(subject, thing, drawn) : []))
-    : [...linksOfQuestions(subject), ...things.flatMap((thing) => linksOf(subject, thing, drawn))];
+  const all = [...linksOfQuestions(subject), ...things.flatMap((thing) => linksOf(subject, thing, drawn))];
   const shown = all.filter(({ from, to }) => from !== to && drawn.has(from) && drawn.has(to));
   return [...new Map(shown.map((each) => [`${each.from} ${each.to}`, each])).values()];
 }

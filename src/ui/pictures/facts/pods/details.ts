@@ -15,7 +15,6 @@ import { secondsSince } from '../ages.ts';
 import { loadOfPod } from '../objects/autoscaler.ts';
 import { usedDetailsOf } from '../objects/object-of.ts';
 import { securityOfPod } from '../pod-security.ts';
-import { remark } from '../remark.ts';
 import type { Detail, DetailKind } from '../thing.ts';
 import { isDeleted } from './deleted.ts';
 import { probesOf } from './probes.ts';
@@ -33,10 +32,9 @@ const generatedLabel =
   /^(pod-template-(hash|generation)|controller-(revision-hash|uid)|job-name|(batch|statefulset|apps)\.kubernetes\.io\/.*)$/;
 
 export function detailsOfPod(subject: Subject, pod: Pod): Detail[] {
-  const { focus, language, world } = subject;
-  const { node, restarts } = podView(pod);
+  const { language, world } = subject;
+  const { node } = podView(pod);
   const placed = node === '' ? [] : [plain('node', node)];
-  if (focus?.isSecret) return [...(restarts > 0 ? [remark(podWords[language].restarts(restarts))] : []), ...placed];
   const address = pod.status?.podIP;
   const outer = [...labelsOf(subject, pod), ...(address ? [plain('address', address)] : []), ...placed];
   if (isDeleted(world, pod)) return [...outer, ...usedDetailsOf(subject, pod)];
@@ -56,8 +54,8 @@ export function detailsOfPod(subject: Subject, pod: Pod): Detail[] {
 }
 
 /** The containers that a workload asks for. */
-export function detailsOfTemplate({ focus }: Subject, { containers }: PodSpec): Detail[] {
-  return focus?.isSecret ? [] : containers.slice(0, mostOfKind).map(containerOf);
+export function detailsOfTemplate({ containers }: PodSpec): Detail[] {
+  return containers.slice(0, mostOfKind).map(containerOf);
 }
 
 export function hasJustRestarted({ world }: Subject, pod: Pod): boolean {

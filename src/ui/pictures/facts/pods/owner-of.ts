@@ -15,7 +15,7 @@ import type { Subject } from '../../subject/subject.ts';
 import { podsOfWorkload, type WorkloadObject } from '../../subject/workloads.ts';
 import { isRecent, oldestFirst } from '../ages.ts';
 import { refusedLevelOf } from '../pod-security.ts';
-import { remark } from '../remark.ts';
+import { printedRemark, remark } from '../remark.ts';
 import { type Detail, isFault, type Lifecycle, noPods, type Owner, type Pods } from '../thing.ts';
 import { justDeletedPods } from './deleted.ts';
 import { detailsOfTemplate } from './details.ts';
@@ -49,7 +49,7 @@ export function ownerThingOf(subject: Subject, workload: OwnerObject): Owner {
     wanted,
     revision: revisionOfOwner(subject, workload),
     pods,
-    details: [...remarks, ...detailsOfTemplate(subject, workload.spec.template.spec)],
+    details: [...remarks, ...detailsOfTemplate(workload.spec.template.spec)],
   };
 }
 
@@ -174,7 +174,7 @@ function deploymentOf(subject: Subject, deployment: Deployment): Owner {
   const lacking = Math.max(0, lackingPodsOf(subject, deployment) - countOf(boxes, 'wanted'));
   const isWaiting = isRecent(world, metadata.creationTimestamp) || countOf(boxes, 'leaving', 'gone') > 0;
   const pods = podsOf([], lacking, targetOf(deployment), isWaiting ? 'working' : 'warning');
-  const paused = spec.paused && !subject.focus?.isSecret ? [remark(podWords[language].paused, 'warning')] : [];
+  const paused = spec.paused ? [remark(podWords[language].paused, 'warning')] : [];
   return {
     ...namesOf(deployment),
     health: healthOf([...boxes, pods], wanted),
@@ -182,7 +182,7 @@ function deploymentOf(subject: Subject, deployment: Deployment): Owner {
     wanted,
     pods,
     owners: used.slice(-mostSets),
-    details: [...paused, ...(used.length === 0 ? detailsOfTemplate(subject, spec.template.spec) : [])],
+    details: [...paused, ...(used.length === 0 ? detailsOfTemplate(spec.template.spec) : [])],
   };
 }
 
@@ -199,18 +199,18 @@ function jobOf(subject: Subject, job: Job): Owner {
     word: `${job.status?.succeeded ?? 0}/${completions}`,
     wanted: completions,
     pods,
-    details: [...(status ? [remark(status, health)] : []), ...detailsOfTemplate(subject, template.spec)],
+    details: [...(status ? [printedRemark(status, health)] : []), ...detailsOfTemplate(template.spec)],
   };
 }
 
 function cronJobOf(subject: Subject, cronJob: CronJob): Owner {
-  const { focus, language, world } = subject;
+  const { language, world } = subject;
   const { schedule, suspend, timeZone } = cronJob.spec;
   const jobs = all(world, 'Job', cronJob.metadata.uid ?? '-').sort(oldestFirst);
   const owners = jobs.slice(-mostJobs).map((job) => jobOf(subject, job));
   const parsed = parseCron(schedule, timeZone);
   const leftMs = parsed.ok ? untilNextMs(cronJob, parsed.schedule, wallMs(world.kernel.state, 'laptop')) : undefined;
-  const next = leftMs === undefined || focus?.isSecret ? [] : [formatDuration(Math.max(1_000, leftMs) * 1_000)];
+  const next = leftMs === undefined ? [] : [formatDuration(Math.max(1_000, leftMs) * 1_000)];
   const words = podWords[language];
   const last = owners.at(-1);
   return {
@@ -220,6 +220,6 @@ function cronJobOf(subject: Subject, cronJob: CronJob): Owner {
     wanted: undefined,
     pods: noPods,
     owners,
-    details: suspend ? [remark(words.suspended, 'warning')] : next.map((left) => remark(words.nextRun(left))),
+    details: suspend ? [printedRemark(words.suspended, 'warning')] : next.map((left) => remark(words.nextRun(left))),
   };
 }

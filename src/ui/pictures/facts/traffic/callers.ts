@@ -40,7 +40,7 @@ export function callersOf(subject: Subject): Caller[] {
 }
 
 function callerOf(subject: Subject, sender: Sender): Caller {
-  const { focus, language, world } = subject;
+  const { language, world } = subject;
   const { client, from, loop, requests, url, way, workload } = sender;
   const { thing, trouble } = placeOf(subject, from);
   const isSteady = client !== undefined || loop !== undefined || keepsCalling(world, from);
@@ -64,8 +64,8 @@ function callerOf(subject: Subject, sender: Sender): Caller {
     request: neutraliseLine(result?.request ?? url ?? (last ? requestOf(world, last) : '')),
     answer: result?.answer ?? '',
   };
-  const node = focus?.isSecret ? '' : nodeOf(world, sender, result?.request ?? url);
-  return { visitor, from, node, way, requests, loss: focus?.isSecret ? undefined : result?.loss };
+  const node = nodeOf(world, sender, result?.request ?? url);
+  return { visitor, from, node, way, requests, loss: result?.loss };
 }
 
 /** A strip that ends otherwise than the result would contradict it. */

@@ -13,7 +13,7 @@ import { serviceNamed } from '../../subject/services.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { secondsSince } from '../ages.ts';
 import { objectThingOf } from '../objects/object-of.ts';
-import { broken, type Detail, good, type State, type Thing, unrevealed, warning, working } from '../thing.ts';
+import { broken, type Detail, good, type State, type Thing, warning, working } from '../thing.ts';
 import type { Caller } from './callers.ts';
 import { refusersOf, remarksOnAttaching } from './gateways.ts';
 import { nameThingOf } from './names.ts';
@@ -36,7 +36,7 @@ const patienceSeconds = 5;
 /** @param entry  a Service, an Ingress, a Gateway, a route, `dns` or `dns/NAME` */
 export function entranceThingOf(subject: Subject, entry: string, callers: readonly Caller[] = []): Thing {
   if (isName(entry)) return nameThingOf(subject, entry, callers);
-  const { focus, language, world } = subject;
+  const { world } = subject;
   const target = fullTarget(entry);
   const plain = objectThingOf(subject, target);
   const kind = kinds[target.slice(0, target.indexOf('/'))];
@@ -44,8 +44,7 @@ export function entranceThingOf(subject: Subject, entry: string, callers: readon
   const thing: Thing = { ...plain, kind, shape: isService(target) ? 'service' : 'route', details: [] };
   const object = objectNamed(world.kernel.state, target);
   if (!object) return thing;
-  const printed = printedStateOf(world, object, trafficWords[language]);
-  if (focus?.isSecret) return { ...thing, ...(printed ?? unrevealed) };
+  const printed = printedStateOfEntrance(subject, object);
   const service = serviceNamed(world, target);
   if (!service)
     return {
@@ -62,7 +61,8 @@ export function isNew(world: World, { metadata }: KubeObject): boolean {
 }
 
 /** The trouble that `kubectl get` prints. */
-function printedStateOf(world: World, object: KubeObject, words: TrafficWords): State | undefined {
+export function printedStateOfEntrance({ language, world }: Subject, object: KubeObject): State | undefined {
+  const words = trafficWords[language];
   const waiting = isNew(world, object) ? working : warning;
   if (object.metadata.deletionTimestamp) return warning('Terminating');
   if (textAt(object, 'spec.type') === 'LoadBalancer' && valuesAt(object, 'status.loadBalancer.ingress').length === 0)

@@ -19,6 +19,7 @@ import {
   emptyPlace,
   good,
   isFault,
+  type Pod,
   type State,
   type Thing,
   unrevealed,
@@ -35,15 +36,15 @@ const mostAddresses = 2;
 const mostPodNames = 6;
 
 export function nameThingOf(subject: Subject, target: string, callers: readonly Caller[]): Thing {
-  const { focus, language, world } = subject;
+  const { language, world } = subject;
   const name = target === 'dns' ? '' : shortName(target);
   if (name === '') {
     const id = serviceNamed(world, dnsService) && dnsService;
-    const details = focus?.isSecret ? [] : recordsOf(subject, callers);
+    const details = recordsOf(subject, callers);
     return { key: 'dns', shape: 'name', kind: '', name: 'DNS', id, details, ...stateOfDns(subject) };
   }
   const own = { key: fullTarget(target), shape: 'name', kind: 'DNS', name: neutraliseLine(name) } as const;
-  const addresses = focus?.isSecret ? undefined : publicAddressesOf(world, name);
+  const addresses = publicAddressesOf(world, name);
   const details = (addresses ?? []).map((value): Detail => ({ kind: 'address', name: '', value }));
   return { ...own, details, ...(addresses?.length === 0 ? broken(trafficWords[language].unknownName) : unrevealed) };
 }
@@ -100,19 +101,30 @@ export function answersNames(world: World): boolean {
   return endpointsOf(world, dnsService).some(({ isReady, node, pod }) => isReady && running.has(`${node} ${pod}`));
 }
 
-/** While the cause is secret, only the status of its pods shows. */
+/** The worst status of its pods, as `kubectl get` prints it. */
+export function printedStateOfDns(subject: Subject): State {
+  return troubleAmong(podsOfDns(subject)) ?? unrevealed;
+}
+
+function podsOfDns(subject: Subject): Pod[] {
+  return podsOfEntry(subject.world, 'pods/kube-system/k8s-app=kube-dns')
+    .filter((pod) => !isOver(pod) && !pod.metadata.deletionTimestamp)
+    .map((pod) => podOf(subject, pod));
+}
+
+function troubleAmong(pods: readonly Pod[]): State | undefined {
+  const worst = pods.find(isFault) ?? pods.find(({ lifecycle }) => lifecycle !== 'ready');
+  return worst && { health: worst.health, word: worst.word };
+}
+
 function stateOfDns(subject: Subject): State & Pick<Thing, 'isMissing'> {
-  const { focus, language, world } = subject;
+  const { language, world } = subject;
   const words = trafficWords[language];
-  const objects = podsOfEntry(world, 'pods/kube-system/k8s-app=kube-dns').filter((pod) => !isOver(pod));
-  const staying = objects.filter(({ metadata }) => !metadata.deletionTimestamp).map((pod) => podOf(subject, pod));
-  const worst = staying.find(isFault) ?? staying.find(({ lifecycle }) => lifecycle !== 'ready');
-  const trouble = worst && { health: worst.health, word: worst.word };
-  if (focus?.isSecret) return trouble ?? unrevealed;
+  const staying = podsOfDns(subject);
   if (staying.length === 0 || !serviceNamed(world, dnsService)) return emptyPlace(words.removed);
   const running = podsThatRun(world.kernel.state);
   const serving = staying.filter(({ key, lifecycle, node }) => lifecycle === 'ready' && running.has(`${node} ${key}`));
-  if (serving.length === 0) return trouble ?? broken(words.down);
+  if (serving.length === 0) return troubleAmong(staying) ?? broken(words.down);
   if (!endpointsOf(world, dnsService).some(({ isReady }) => isReady)) return broken(words.endpoints(0));
   return serving.length < staying.length ? warning(words.upOf(serving.length, staying.length)) : good(words.up);
 }

@@ -111,14 +111,14 @@ function hasRefusedPage(world: World, { client, requests }: Sender): boolean {
   return judged !== undefined && lineAfter(judged)?.isAnswered === false;
 }
 
-function resultOfWay({ focus, language, world }: Subject, sender: Sender, way: Way): Result {
+function resultOfWay({ language, world }: Subject, sender: Sender, way: Way): Result {
   const isWell = !hasFailed(way) && !hasRefusedPage(world, sender);
   const code = isWell || hasFailed(way) ? outcomeOf(way) : 'wrongPage';
   return {
     request: requestOf(world, way),
     word: textOfOutcome(code, trafficWords[language]),
     code,
-    answer: focus?.isSecret || hasFailed(way) ? '' : answerOf(world, way),
+    answer: hasFailed(way) ? '' : answerOf(world, way),
     isWell,
     loss: isWell ? undefined : lossOf(world, way, sender.way),
   };
@@ -153,7 +153,7 @@ function resultOfGoals(subject: Subject, { from, url, way }: Sender): Result | u
     const status = predicate.kind === 'reach' ? predicate.status : 200;
     if (status === 0) return { ...own, code: 0, word: isWell ? words.blocked : words.getsThrough };
     const code = isWell ? status : (state.outcome ?? 'fails');
-    const page = isWell && predicate.kind === 'reach' && !focus?.isSecret ? (predicate.says ?? '') : '';
+    const page = isWell && predicate.kind === 'reach' ? (predicate.says ?? '') : '';
     const answer = headlineOf(withoutSecret(world, page));
     return {
       ...own,

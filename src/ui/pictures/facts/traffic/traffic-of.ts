@@ -41,12 +41,7 @@ const blamedUs = 10_000_000;
 
 /** @param targets  the Services, routes and workloads that are drawn. The scene drops links with an end that it does not draw */
 export function trafficOf(subject: Subject, callers: readonly Caller[], targets: readonly string[]): Traffic {
-  const { focus, world } = subject;
-  // Where a request ends may be the cause. What a visitor calls is not.
-  if (focus?.isSecret) {
-    const links = callers.flatMap(({ visitor, way: [to] }) => (to ? link(visitor.key, to, unrevealed) : []));
-    return { links, trips: [], gone: [] };
-  }
+  const { world } = subject;
   const drawn = [...new Set([...callers.flatMap(({ way }) => way), ...targets])];
   const services = drawn.filter(isService).map((key) => {
     const wiring = wiringOf(world, key, callers);

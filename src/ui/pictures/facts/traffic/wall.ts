@@ -9,14 +9,14 @@ import { targetsOfEntries } from '../../subject/entries.ts';
 import { all, idOf, targetOf } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { partsOfEntry, podsOfEntry, templateOf, workloadNamed } from '../../subject/workloads.ts';
-import { type Detail, good, type Thing, unrevealed, warning } from '../thing.ts';
+import { type Detail, good, type Thing, warning } from '../thing.ts';
 import { isNew } from './entrances.ts';
 import { type TrafficWords, trafficWords } from './words.ts';
 
 const mostDoors = 6;
 
 /**
- * While the cause is secret, it has only the policies that the entries name, and no doors.
+ * While the cause is secret, it has only the policies that the entries name.
  * @param target  a workload or a pod
  */
 export function wallOf({ entries, focus, language, world }: Subject, target: string): Thing | undefined {
@@ -36,7 +36,6 @@ export function wallOf({ entries, focus, language, world }: Subject, target: str
   if (!first) return undefined;
   const name = policies.length > 1 ? `${first.metadata.name} +${policies.length - 1}` : first.metadata.name;
   const wall = { key: targetOf(first), id: idOf(first), shape: 'policy', kind: 'NetworkPolicy', name } as const;
-  if (focus?.isSecret) return { ...wall, details: [], ...unrevealed };
   const words = trafficWords[language];
   const node = pods.find(({ status }) => status?.podIP && status.phase === 'Running')?.spec.nodeName;
   const isIgnored = node !== undefined && !isNew(world, first) && isIgnoredOn(world, node, first);

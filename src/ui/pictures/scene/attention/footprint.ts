@@ -4,14 +4,17 @@ import { spelledOut, targetOnHost } from '../../../../lessons/run/moments/target
 import type { Activity } from '../../../../shell/laptop/gateway/gateway.ts';
 import { revisionOf } from '../../../../sim/cluster/observe/etcd.ts';
 import { definitionCalled } from '../../../../sim/cluster/observe/objects.ts';
+import { isCommand } from '../../../../sim/cluster/observe/requests/ways.ts';
 import { type Input, isCacheWrite, isChange, type TypedCommand, type World } from '../../../../sim/cluster/world.ts';
 import { findKind, kindOfResource } from '../../../../sim/k8s/api/kinds.ts';
 import { parseApiPath, type ResourcePath } from '../../../../sim/k8s/api/path.ts';
 import { parseSelector, type Selector } from '../../../../sim/k8s/api/selector.ts';
 import type { ReplyChunk } from '../../../../sim/k8s/kubectl/connection.ts';
 import { at, has, integer, list, nameOf, namespaceOf, text } from '../../../../sim/lib/fields.ts';
+import { lastLegOf, recentWays } from '../../facts/traffic/requests.ts';
 import { hostsOf } from '../../mechanism/change.ts';
 import type { Access, LastCommand, Mark, PodCall, Selection } from '../../subject/last-command.ts';
+import { type Look, wordsIn } from '../../subject/last-command.ts';
 import { accessAskedBy } from './access-asked.ts';
 
 interface ApiRequest extends ResourcePath {
@@ -31,10 +34,14 @@ const onPod = new Map([
   ['proxy', 'proxy'],
 ]);
 
-export class Footprint implements LastCommand {
+/** Of a longer output, nobody reads the beginning. */
+const mostPrinted = 64_000;
+
+export class Footprint implements LastCommand, Look {
   readonly atUs: number;
   readonly read = new Map<string, Mark>();
   readonly changed = new Map<string, Mark>();
+  readonly servers = new Set<string>();
   selection: Selection | undefined;
   call: PodCall | undefined;
   access: Access | undefined;
@@ -45,6 +52,8 @@ export class Footprint implements LastCommand {
   #naming: TypedCommand | undefined;
   /** That of etcd when the last request was sent. An update that answers with no later version has changed nothing. */
   #revision = 0;
+  #printed = '';
+  #words: ReadonlySet<string> | undefined;
 
   constructor(world: World, earlier?: Footprint) {
     this.#world = world;
@@ -56,6 +65,25 @@ export class Footprint implements LastCommand {
     if (activity.kind === 'login') this.addHost(activity.host);
     else if (activity.kind === 'input') this.#addInput(activity.input, by);
     else this.#addAnswer(activity.request, activity.answer, by);
+  }
+
+  addOutput(text: string): void {
+    this.#printed += text;
+    if (this.#printed.length > 2 * mostPrinted) this.#printed = this.#printed.slice(-mostPrinted);
+    this.#words = undefined;
+  }
+
+  /** The record of requests is short, so this is called when the line has ended. */
+  addServers(): void {
+    for (const way of recentWays(this.#world)) {
+      const pod = way.at >= this.atUs && isCommand(way.from) ? lastLegOf(way).server?.pod : undefined;
+      if (pod) this.servers.add(targetOf('pod', pod.namespace, pod.name));
+    }
+  }
+
+  get words(): ReadonlySet<string> {
+    this.#words ??= new Set(wordsIn(this.#printed.replace(/\p{Cc}\[[\d;]*m/gu, '')));
+    return this.#words;
   }
 
   /** A command has run on this machine. */
@@ -104,21 +132,22 @@ export class Footprint implements LastCommand {
     if (!isAnswered) return;
     const bodies = 'item' in answer ? [answer.item].flat().map((event) => at(event, 'object')) : [at(response, 'body')];
     const objects = bodies.flatMap(objectsIn);
-    for (const object of request.name === '' ? objects : [objects[0]]) this.#addObject(request, object, by);
+    const isRow = bodies.some((each) => text(each, 'kind') === 'Table');
+    for (const object of request.name === '' ? objects : [objects[0]]) this.#addObject(request, object, by, isRow);
     const { kind, namespace, selector } = request;
     if (request.name !== '') this.#naming = by;
     else if (selector?.requirements.length && request.isOfKubectl && this.#naming !== by && 'end' in answer)
       this.selection = { atUs, kind, namespace, selector, found: objects.length };
   }
 
-  #addObject(request: ApiRequest, answered: unknown, by: TypedCommand | undefined): void {
+  #addObject(request: ApiRequest, answered: unknown, by: TypedCommand | undefined, isRow: boolean): void {
     const [name, namespace] = [request.name || nameOf(answered), request.namespace || namespaceOf(answered)];
     if (name === '') return;
     if (namespace !== '' && request.kind !== 'namespace') this.#addNamespace(namespace);
     const target = targetOf(request.kind, request.kind === 'namespace' ? '' : namespace, name);
     const metadata = at(answered, 'metadata');
     const object = { target, uid: text(metadata, 'uid') };
-    const mark = { atUs: this.#world.now, by, object, selector: request.selector };
+    const mark = { atUs: this.#world.now, by, object, selector: request.selector, isRow };
     // Helm keeps a release in Secrets.
     const isRelease = request.kind === 'secret' && text(metadata, 'labels', 'owner') === 'helm';
     const key = isRelease ? targetOf('release', namespace, text(metadata, 'labels', 'name')) : spelledOut(target);

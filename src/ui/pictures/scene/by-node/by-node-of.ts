@@ -13,7 +13,6 @@ import { podsOf, podThingsOf, unlistedPodsOf } from '../../facts/pods/pod-of.ts'
 import { type ControlPlane, type DetailKind, isFault, type NodeBox } from '../../facts/thing.ts';
 import { callersOf } from '../../facts/traffic/callers.ts';
 import { entranceThingOf } from '../../facts/traffic/entrances.ts';
-import { trafficOf } from '../../facts/traffic/traffic-of.ts';
 import { effectsOf, hasEntry } from '../../subject/entries.ts';
 import { serviceNamed } from '../../subject/services.ts';
 import type { Subject } from '../../subject/subject.ts';
@@ -21,6 +20,8 @@ import { isOfSystem } from '../../subject/workloads.ts';
 import { chosenDetailsOf, showsAllMade } from '../chosen.ts';
 import { type ByNodeScene, noAttention, thingsOf } from '../cluster-scene.ts';
 import { senderKey, sentFromVisitors } from '../drawn-twice.ts';
+import { knownTrafficOf } from '../secrecy/known-links.ts';
+import { withoutSecrets } from '../secrecy/without-secrets.ts';
 import { boxesOf } from './boxes.ts';
 import { contentsOf } from './contents.ts';
 
@@ -33,7 +34,7 @@ export function byNodeOf(subject: Subject): ByNodeScene {
     .filter(({ visitor }, index) => index === 0 || !visitor.isMissing)
     .slice(0, mostVisitors);
   const contents = contentsOf(subject, callers);
-  const traffic = trafficOf(subject, callers, contents.entrances.flat());
+  const traffic = knownTrafficOf(subject, callers, contents.entrances.flat());
   const alive = contents.pods.filter((pod) => !isOver(pod));
   // Finished pods matter only on the stage, or while no others exist.
   const listed = alive.length > 0 && !hasEntry(entries, 'stage') ? alive : contents.pods;
@@ -94,7 +95,7 @@ export function byNodeOf(subject: Subject): ByNodeScene {
   const things = thingsOf(scene);
   const keys = new Set(things.map(({ key }) => key));
   const links = [...network, ...sent.links, ...linksOfUse(subject, things)];
-  return { ...scene, links: links.filter(({ from, to }) => keys.has(from) && keys.has(to)) };
+  return withoutSecrets({ ...scene, links: links.filter(({ from, to }) => keys.has(from) && keys.has(to)) }, subject);
 }
 
 /** A lesson about the learner's own objects has the control plane as one box, until a component fails. */

@@ -8,13 +8,14 @@ import { linksOfUse } from '../../facts/objects/use-links.ts';
 import { noPods, type Thing } from '../../facts/thing.ts';
 import { type Caller, callersOf } from '../../facts/traffic/callers.ts';
 import { entranceThingOf } from '../../facts/traffic/entrances.ts';
-import { trafficOf } from '../../facts/traffic/traffic-of.ts';
 import { hasEntry, namesOfEntries } from '../../subject/entries.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { topOwnerOf } from '../../subject/workloads.ts';
 import { chosenDetailsOf } from '../chosen.ts';
 import { type ByOwnerScene, type Group, noAttention, thingsOfGroup } from '../cluster-scene.ts';
 import { senderKey, sentFromVisitors } from '../drawn-twice.ts';
+import { knownTrafficOf } from '../secrecy/known-links.ts';
+import { withoutSecrets } from '../secrecy/without-secrets.ts';
 import { groupsOf } from './groups.ts';
 import { notesOf } from './notes.ts';
 import { type GroupPlan, targetsOfTier } from './plan.ts';
@@ -40,7 +41,7 @@ export function byOwnerOf(subject: Subject): ByOwnerScene {
   const twice = outside.filter(isInBox).map(({ visitor }) => visitor.key);
   const pods = outside.map(({ visitor }) => visitor.key).filter((key) => key.startsWith('pod/'));
   const { groups: plans, leftOut } = groupsOf(subject, rest, tiers, pods);
-  const traffic = trafficOf(subject, callers, plans.flatMap(targetsOfGroup));
+  const traffic = knownTrafficOf(subject, callers, plans.flatMap(targetsOfGroup));
   const homeOf = ({ from, way }: Caller) =>
     plans.find((plan) => isInFrame(from, plan)) ??
     plans.find((plan) => targetsOfGroup(plan).some((target) => way.includes(target))) ??
@@ -61,7 +62,7 @@ export function byOwnerOf(subject: Subject): ByOwnerScene {
   const things = groups.flatMap(thingsOfGroup);
   const keys = new Set(things.map(({ key }) => key));
   const sent = sentFromVisitors(traffic, twice);
-  return {
+  const scene: ByOwnerScene = {
     kind: 'byOwner',
     language: subject.language,
     groups,
@@ -71,6 +72,7 @@ export function byOwnerOf(subject: Subject): ByOwnerScene {
     attention: noAttention,
     ...chosenDetailsOf(subject),
   };
+  return withoutSecrets(scene, subject);
 }
 
 /** Kustomizations are on the laptop, so they stand in a row of their own, before all namespaces. */

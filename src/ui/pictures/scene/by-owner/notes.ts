@@ -12,7 +12,7 @@ import { isFault, type Owner, type Pod, type Pods } from '../../facts/thing.ts';
 import { all, textAt } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { podsOfEntry, workloadNamed } from '../../subject/workloads.ts';
-import { type Group, type Note, thingsOfGroup, thingsOfTier } from '../cluster-scene.ts';
+import { type Group, type Note, thingsOfGroup } from '../cluster-scene.ts';
 import { sceneWordsIn } from '../spoken-words.ts';
 import { byOwnerWords } from './words.ts';
 
@@ -27,18 +27,9 @@ export function notesOf(subject: Subject, groups: readonly Group[], leftOut: rea
     ...pods.listed.flatMap((pod) => symptomOfPods(pod.key, [pod]) ?? symptomOfRestarts(subject, pod.key) ?? []),
   ]);
   const names = leftOut.slice(0, mostNames).map(shortName);
-  // Elsewhere, a Service without wires is one that picks no pod.
-  const lacksWires =
-    subject.focus?.isSecret &&
-    tiers.some(
-      (tier) =>
-        tier.services.length > 0 &&
-        thingsOfTier(tier).some(({ health, shape }) => shape === 'pod' && health === 'good'),
-    );
   const facts = [
     ...(groups.length === 0 ? [words.noApplication] : []),
     ...(leftOut.length > 0 ? [words.leftOut(names, leftOut.length - names.length)] : []),
-    ...(lacksWires ? [words.noWires] : []),
   ];
   return [
     ...notesOnPower(subject, groups),

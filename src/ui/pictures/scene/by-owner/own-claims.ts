@@ -23,8 +23,8 @@ export function withOwnClaims(subject: Subject, tier: Tier): Tier {
   return { ...tier, chains: claims.map((claim) => [claim]), hasOwnClaims: true };
 }
 
-function withVolume({ focus, language, world }: Subject, claim: Thing, next: Thing | undefined): Thing {
-  const isKept = !focus?.isSecret && !isTrouble(claim) && usersOf(world, claim.key).length === 0;
+function withVolume({ language, world }: Subject, claim: Thing, next: Thing | undefined): Thing {
+  const isKept = !isTrouble(claim) && usersOf(world, claim.key).length === 0;
   const details = next?.shape === 'volume' ? next.details : [];
   return { ...claim, details, word: isKept ? objectWordsIn[language].kept : claim.word };
 }

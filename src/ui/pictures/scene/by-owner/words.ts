@@ -9,7 +9,6 @@ const english = {
   upToDate: (count: number) => `${count} up to date`,
   noPower: (machines: readonly string[], more: number) => `${listed(machines, more)}: no power`,
   noApplication: 'No application runs in this cluster yet',
-  noWires: 'Wires are hidden, so that they give nothing away',
   leftOut: (names: readonly string[], more: number) => `also: ${listed(names, more)}`,
 };
 
@@ -19,7 +18,6 @@ const spanish: typeof english = {
   upToDate: (count) => (count === 1 ? '1 actualizado' : `${count} actualizados`),
   noPower: (machines, more) => `${listed(machines, more)}: sin corriente`,
   noApplication: 'Aún no hay ninguna aplicación en este clúster',
-  noWires: 'Las líneas están ocultas para no dar pistas',
   leftOut: (names, more) => `además: ${listed(names, more)}`,
 };
 

@@ -18,6 +18,7 @@ import {
   visitorsOf,
 } from '../cluster-scene.ts';
 import { mapThings } from '../map-things.ts';
+import { unknownWordsIn } from '../secrecy/words.ts';
 import {
   detailsOf,
   groupedBy,
@@ -212,7 +213,7 @@ function linkSentences(speaker: Speaker, links: readonly Link[], things: Readonl
     const [from, to] = [things.get(link.from), things.get(link.to)];
     return from && to ? { link, from, to } : [];
   });
-  const stateOf = ({ health, kind, word }: Link) => `${kind} ${health === 'broken'} ${word}`;
+  const stateOf = ({ health, kind, word }: Link) => `${kind} ${health === 'broken'} ${health === 'unknown'} ${word}`;
   const fans = groupedBy(ended, ({ from, link }) => `${from.key} ${stateOf(link)}`).map((alike) => ({
     ...alike[0],
     to: titlesOf(
@@ -230,6 +231,7 @@ function linkSentences(speaker: Speaker, links: readonly Link[], things: Readonl
       return marked(speaker, link, `${words.between(listOf(speaker, titles), to)}: ${link.word}`);
     const isBroken = link.health === 'broken';
     const sentenceFrom = (title: string) => {
+      if (link.health === 'unknown') return unknownWordsIn[speaker.language].link(title, to);
       if (link.kind === 'traffic') return (isBroken ? words.doesNotReach : words.leadsTo)(title, to);
       return isBroken ? words.lacks(title, to) : `${title} ${words.uses[from.shape] ?? words.refersTo} ${to}`;
     };

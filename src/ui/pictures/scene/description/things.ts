@@ -10,6 +10,7 @@ import {
   type State,
   type Thing,
 } from '../../facts/thing.ts';
+import { unknownWordsIn } from '../secrecy/words.ts';
 import { sceneWordsIn } from '../spoken-words.ts';
 import { type DescriptionWords, descriptionWordsIn } from './words.ts';
 
@@ -114,7 +115,12 @@ export function detailsOf(
   );
 }
 
-function textOf({ words }: Speaker, detail: Detail): string {
+function textOf({ language, words }: Speaker, detail: Detail): string {
+  if (detail.isUnknown) {
+    const unknown = unknownWordsIn[language];
+    const names: Partial<Record<DetailKind, string>> = unknown.kinds;
+    return unknown.detail(names[detail.kind] ?? detail.kind);
+  }
   const fact = detail.name === '' && detail.value === '' ? '' : factOf(words, detail);
   return [fact, detail.word].filter(Boolean).join(', ');
 }

@@ -11,7 +11,6 @@ import { type Note, thingsOf } from '../cluster-scene.ts';
 import { isOfCluster, type Scene } from '../scene.ts';
 import { sceneWordsIn } from '../spoken-words.ts';
 import { type FoundPlace, placeFor } from './places.ts';
-import { withoutClues } from './without-clues.ts';
 import { withoutRed } from './without-red.ts';
 
 type PlaceOf = (target: string) => FoundPlace | undefined;
@@ -24,7 +23,7 @@ const longWaitUs = 5 * SECOND;
 export function withMoments(present: Scene, subject: Subject): Scene {
   const { focus, language, world } = subject;
   const isSolved = isJustAsSolved(subject);
-  const scene = isSolved ? withoutRed(present) : withoutClues(present, subject);
+  const scene = isSolved ? withoutRed(present) : present;
   const { moments = [], showsCauses = false } = focus ?? {};
   const placeOf = (target: string) => placeFor(scene, target, world);
   // The timeline may show a moment before a repair.

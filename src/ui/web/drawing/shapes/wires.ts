@@ -96,7 +96,9 @@ export function wiringOf({ scene }: Context, shapes: readonly Shape[], links = s
   return {
     wires,
     flights,
-    signs: routed.flatMap(({ link, route }) => (isFault(link) ? signOf(link, route.middle) : [])),
+    signs: routed.flatMap(({ link, route }) =>
+      isFault(link) || link.health === 'unknown' ? signOf(link, route.middle) : [],
+    ),
   };
 }
 
@@ -104,7 +106,7 @@ function keyOf({ from, kind, to }: Link): string {
   return `${kind} ${from} ${to}`;
 }
 
-/** The sign of a link that is at fault, around a point of its wire. */
+/** The sign of a link that is at fault or unknown, around a point of its wire. */
 export function signOf(link: Link, [x, y]: Point): readonly Shape[] {
   const { health, word } = link;
   const face = within(text(glyphs[health], 'code', { tone: health }), { width: signSize, height: signSize });

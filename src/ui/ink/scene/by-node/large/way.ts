@@ -94,6 +94,7 @@ export function drawWires({ scene, sheet, wires }: Sketch, start: Point, doors: 
     const style = isLit(service, scene) && !hue ? stateStyles[wire.health] : 'border';
     sheet.line(way, isTrouble(wire) ? stateStyles[wire.health] : style, isTrouble(wire));
     wires.set(wire.to, way);
-    if (isTrouble(wire)) sheet.write(door.x - 1, door.y - Number(door.isOnName), ' ✗ ', 'failure');
+    const [sign, signStyle] = wire.health === 'unknown' ? [' ? ', stateStyles.unknown] : ([' ✗ ', 'failure'] as const);
+    if (isTrouble(wire)) sheet.write(door.x - 1, door.y - Number(door.isOnName), sign, signStyle);
   }
 }

@@ -1,5 +1,6 @@
 /** The top row in usual print: the visitor, what it calls, and the wires from there to the nodes. */
 import { isTrouble, type NodeBox, type Thing } from '../../../../pictures/facts/thing.ts';
+import { signOfLink } from '../../../../pictures/scene/signs.ts';
 import { glyphs } from '../../../../words/health.ts';
 import type { Point } from '../../../canvas.ts';
 import { type Area, middleOf } from '../../../shapes.ts';
@@ -81,9 +82,15 @@ export function drawWires({ scene, sheet, wires }: Sketch, start: Point, node: N
   sheet.line(way);
   for (const { to } of own) wires.set(to, way);
   const fault = own.find(isTrouble);
-  if (fault) sheet.put(door.x, sheet.hasLine(door) ? door.y : door.y - 1, glyphs.broken, stateStyles[fault.health]);
+  if (fault)
+    sheet.put(
+      door.x,
+      sheet.hasLine(door) ? door.y : door.y - 1,
+      signOfLink(fault) ?? glyphs.broken,
+      stateStyles[fault.health],
+    );
   for (const wire of own.length < node.pods.listed.length ? own : []) {
     const pod = sheet.areas.get(wire.to);
-    if (pod?.x === area.x + 2) sheet.put(pod.x - 1, pod.y, '▸', isTrouble(wire) ? 'bad' : 'border');
+    if (pod?.x === area.x + 2) sheet.put(pod.x - 1, pod.y, '▸', isTrouble(wire) ? stateStyles[wire.health] : 'border');
   }
 }

@@ -1,0 +1,46 @@
+/**
+ * Takes out of a scene what would tell the cause that the learner has to find, and marks it as unknown until a command has shown it.
+ * Both arrangements end with this step. It keeps only what it lists, so a new detail or link is secret without further code.
+ */
+import { type Detail, type DetailKind, type Link, unrevealed } from '../../facts/thing.ts';
+import { effectsOf } from '../../subject/entries.ts';
+import type { Subject } from '../../subject/subject.ts';
+import { type ClusterScene, thingsOf } from '../cluster-scene.ts';
+import { mapThings } from '../map-things.ts';
+import { knownLinksOf } from './known-links.ts';
+import { knownDetailsOf, printedStateOf, restartsOf } from './known-things.ts';
+
+export function withoutSecrets<Scene extends ClusterScene>(scene: Scene, subject: Subject): Scene {
+  if (subject.focus?.isSecret) return withSymptomAlone(scene, subject);
+  return isCauseSought(subject) ? withoutClues(scene, subject) : scene;
+}
+
+/** Until the learner has named a suspect, the scene has only what `kubectl get` prints. */
+function withSymptomAlone<Scene extends ClusterScene>(scene: Scene, subject: Subject): Scene {
+  const links = knownLinksOf(scene, thingsOf(scene), subject);
+  return mapThings({ ...scene, links }, (thing) => {
+    const isKept = ({ isSymptom, kind }: Detail) => kind === 'node' || isSymptom === true || thing.shape === 'user';
+    const details = [...restartsOf(subject, thing), ...knownDetailsOf(subject, thing, scene.askedDetails, isKept)];
+    return { ...printedStateOf(subject, thing), details };
+  });
+}
+
+/** A repair that asks for no suspect has no secret, but finding the cause is still its task. */
+function isCauseSought({ focus, world }: Subject): boolean {
+  const isOpen = focus?.moments?.some(({ repair }) => repair === undefined || repair.atUs > world.now) === true;
+  return isOpen && !focus?.showsCauses && /^(fix|incident|symptom)$/.test(focus?.lesson.mode ?? '');
+}
+
+/** The scene shows what is wrong, and not the value that is. */
+function withoutClues<Scene extends ClusterScene>(scene: Scene, subject: Subject): Scene {
+  const told = effectsOf(subject.entries).flatMap((effect) => ('told' in effect ? effect.told : []));
+  const kept: DetailKind[] = ['node', 'remark', ...told];
+  const asked = scene.askedDetails.filter((kind) => !kept.includes(kind));
+  // The place where a request ends would tell the cause too.
+  const links = scene.links.map(
+    (link): Link => (link.kind === 'traffic' && link.health === 'broken' ? { ...link, ...unrevealed } : link),
+  );
+  return mapThings({ ...scene, links }, (thing) => ({
+    details: knownDetailsOf(subject, thing, asked, ({ kind }) => kept.includes(kind) || thing.shape === 'user'),
+  }));
+}

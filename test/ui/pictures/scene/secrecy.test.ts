@@ -1,0 +1,114 @@
+/** While the cause is secret, wires and values are a `?` until a command has printed them. */
+import { stripVTControlCharacters } from 'node:util';
+import { expect, test } from 'vitest';
+import { boot, enter } from '../../../../src/lessons/start/prepare.ts';
+import { History } from '../../../../src/ui/cluster/time/history.ts';
+import { drawScene } from '../../../../src/ui/ink/scene/draw-scene.ts';
+import { createTheme } from '../../../../src/ui/ink/theme.ts';
+import { Footprints } from '../../../../src/ui/pictures/scene/attention/footprints.ts';
+import { byNodeOf } from '../../../../src/ui/pictures/scene/by-node/by-node-of.ts';
+import { byOwnerOf } from '../../../../src/ui/pictures/scene/by-owner/by-owner-of.ts';
+import { type ClusterScene, thingsOf } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
+import { describeScene } from '../../../../src/ui/pictures/scene/describe-scene.ts';
+import { subjectOf } from '../../../../src/ui/pictures/subject/subject.ts';
+import { lessonOf } from './path-cluster.ts';
+
+const nameOf = (key: string) => key.replace('/default/', '/').replace(/^pod\/web-.*/, 'pod/web');
+
+async function open(picture: string[], ...setUp: string[]) {
+  const { gateway, shell, world } = enter(await boot('single', 1));
+  const history = new History(world, { earliestUs: world.now, onBranchChange() {}, playedWorld: () => undefined });
+  const footprints = new Footprints(gateway, history);
+  const type = async (line: string, isSecret = true) => {
+    history.typed(line);
+    const run = (print: (text: string) => void) => shell.run(line, print, new AbortController().signal);
+    expect(await footprints.record(shell, run, isSecret), line).toBe(0);
+  };
+  for (const line of [...setUp, 'sleep 20']) await type(line, false);
+  const subject = () => ({
+    ...subjectOf(world, { lesson: lessonOf(picture), isSecret: true, goals: {} }, 'en'),
+    looks: footprints.looksIn(world, true),
+  });
+  const links = () =>
+    byOwnerOf(subject())
+      .links.filter(({ from }) => from !== 'laptop')
+      .map(({ from, health, to }) => `${nameOf(from)} ${health} ${nameOf(to)}`);
+  const values = () =>
+    thingsOf(byOwnerOf(subject())).flatMap(({ details, key }) =>
+      details
+        .filter(({ kind }) => kind !== 'node')
+        .map(({ isMasked, isUnknown, name, value, word = '' }) =>
+          `${nameOf(key)} ${isUnknown ? '?' : `${name}=${isMasked ? 'masked' : value} ${word}`}`.trim(),
+        ),
+    );
+  return { links, subject, type, values };
+}
+
+const web = 'kubectl create deployment web --image=nginx:1.27';
+const expose = 'kubectl expose deployment web --port=80';
+
+test('a value appears once a command has printed it, and its link once both ends are known', async () => {
+  const { links, type, values } = await open(
+    ['configmap/today', 'secret/till', 'deployment/web'],
+    'kubectl create configmap today --from-literal=SPECIAL=cheesecake',
+    'kubectl create secret generic till --from-literal=PIN=swordfish',
+    `${web}; kubectl set env deployment/web --from=configmap/today`,
+    'kubectl describe configmap today',
+  );
+  const unknown = ['configmap/today ?', 'secret/till ?', 'pod/web ?'];
+  await type(`kubectl patch configmap today -p '{"data":{"SPECIAL":"brownie"}}'`);
+  await type('kubectl get configmap,pods; kubectl get configmap today -o name; echo cheesecake');
+  expect(values()).toEqual(unknown);
+  await type('kubectl describe configmap today');
+  await type('kubectl get secret till -o yaml');
+  await type('kubectl describe pods');
+  expect(values()).toEqual(['configmap/today SPECIAL=brownie', 'secret/till PIN=masked', 'pod/web ?']);
+  expect(links()).toEqual(['configmap/today unknown pod/web', 'secret/till unknown pod/web']);
+  await type('kubectl exec deploy/web -- printenv SPECIAL');
+  expect(values().at(-1)).toBe('pod/web SPECIAL=cheesecake');
+  expect(links()).toEqual(['configmap/today warning pod/web']);
+  await type(`kubectl patch configmap today -p '{"data":{"SPECIAL":"flan"}}'`);
+  expect(values()[0]).toBe('configmap/today ?');
+});
+
+test('a page shows the values of the pod that has served it', async () => {
+  const { type, values } = await open(
+    ['configmap/today', 'deployment/web'],
+    'kubectl create configmap today --from-literal=SERVER=nginx',
+    `${web}; kubectl set env deployment/web --from=configmap/today; ${expose}`,
+    'kubectl run client --image=curlimages/curl -- sleep infinity',
+  );
+  await type('kubectl exec client -- curl -s web');
+  expect(values()).toEqual(['configmap/today ?', 'pod/web SERVER=nginx']);
+});
+
+test('unknown wires are the same whether they exist or not, and every medium marks them', async () => {
+  const { links, subject, type } = await open(
+    ['laptop', 'ingress/web', 'service/web'],
+    web,
+    expose,
+    "kubectl create ingress web --rule='cafe.example/*=web:80'",
+  );
+  const unknown = ['ingress/web unknown service/web', 'service/web unknown pod/web'];
+  expect(links()).toEqual(unknown);
+  const theme = createTheme({ hasColour: false, isAscii: false });
+  const drawn = (scene: ClusterScene) =>
+    stripVTControlCharacters(
+      drawScene(scene, { width: 78, height: 12, theme })
+        .map(({ text }) => text)
+        .join('\n'),
+    );
+  for (const scene of [byOwnerOf(subject()), byNodeOf(subject())]) {
+    expect(drawn(scene)).toMatch(/[─╌]\?|\?[─╌]/);
+    expect(drawn(scene)).not.toContain('✗');
+    expect(describeScene(scene).join(' ')).toContain('Not looked at yet: the link from Service web to pod');
+  }
+  await type('kubectl get endpoints web');
+  expect(links()).toEqual([unknown[0], 'service/web unrevealed pod/web']);
+  await type('kubectl set selector service web app=wbe; sleep 3');
+  expect(links()).toEqual(unknown);
+  await type('kubectl describe ingress web');
+  expect(links()).toEqual(unknown);
+  await type('kubectl describe service web');
+  expect(links().filter((link) => link.includes('unknown') || link.includes('pod/'))).toEqual([]);
+});
