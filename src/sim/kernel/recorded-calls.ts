@@ -30,6 +30,13 @@ export interface SentRequest {
   /** No request has followed the look-up. */
   readonly isLookup: boolean;
   readonly isFailure: boolean;
+  /** Up to and including this request: of all programs of its caller, or of its commands to this address. */
+  readonly totals: RequestTotals;
+}
+
+export interface RequestTotals {
+  readonly answered: number;
+  readonly lost: number;
 }
 
 export interface RecordedCall {

@@ -3,7 +3,7 @@
 import { isRecord } from '../lib/is-record.ts';
 import { isDnsAnswer, isDnsQuestion } from '../lib/network/dns.ts';
 import { MILLISECOND, type Us } from '../lib/units.ts';
-import { type CallEnd, HUNG_UP, type Party, type RecordedCall, type SentRequest } from './recorded-calls.ts';
+import { type CallEnd, HUNG_UP, isCommand, type Party, type RecordedCall, type SentRequest } from './recorded-calls.ts';
 
 const MAX_CALLERS = 16;
 const MAX_OF_CALLER = 400;
@@ -20,6 +20,8 @@ export function keepRequest(sent: Map<string, SentRequest[]>, call: RecordedCall
   const isLookup = isDnsQuestion(call.body);
   // A resolver asks for several types of address, and one is enough.
   const isResolved = isLookup && lookup?.isFailure === false;
+  const isFailure = !isResolved && hasFailed(call, end);
+  const { answered = 0, lost = 0 } = requests.findLast((each) => isCountedWith(each, call))?.totals ?? {};
   requests.push(
     Object.freeze({
       at: lookup?.at ?? call.at,
@@ -28,13 +30,18 @@ export function keepRequest(sent: Map<string, SentRequest[]>, call: RecordedCall
       address: call.address,
       server: backendOf(call),
       isLookup,
-      isFailure: !isResolved && hasFailed(call, end),
+      isFailure,
+      totals: Object.freeze({ answered: answered + Number(!isFailure), lost: lost + Number(isFailure) }),
     }),
   );
   if (requests.length > MAX_OF_CALLER) requests.shift();
   sent.delete(key);
   sent.set(key, requests);
   if (sent.size > MAX_CALLERS) sent.delete(sent.keys().next().value ?? '');
+}
+
+function isCountedWith(earlier: SentRequest, { address, caller }: RecordedCall): boolean {
+  return isCommand(caller) ? isCommand(earlier.caller) && earlier.address === address : !isCommand(earlier.caller);
 }
 
 /** The proxy of an Ingress passes a request on, and so does a program outside the pods, such as `kubectl port-forward`. */

@@ -69,7 +69,7 @@ export const solidStyle: Readonly<Partial<Record<Health, Style>>> = {
 
 const hues = [0, 1, 2, 3] as const;
 
-/** A revision also has its number, because a colour never stands alone. */
+/** A revision also has its sign, because a colour never stands alone. */
 export function hueStyle(hue: number, isSolid = false): Style {
   return `${isSolid ? 'solidHue' : 'hue'}${hues[hue % hues.length] ?? 0}`;
 }
@@ -181,6 +181,8 @@ const asciiFor: Readonly<Record<string, string>> = {
   '○': '.',
   '✓': 'v',
   '◆': '*',
+  '★': '+',
+  '▼': 'v',
   '▸': '>',
   '▾': 'v',
   '→': '>',

@@ -41,6 +41,16 @@ export function storedObject(state: KernelState, id: string): StoredObject | und
   return { id, kind, store, revisions, object: asReturned(kind, newest), isDeleted: revisions.at(-1)?.version === 0 };
 }
 
+/** The last stored version of each object that has had this id, oldest first. */
+export function incarnationsOf(state: KernelState, id: string): KubeObject[] {
+  const stored = storedObject(state, id);
+  if (!stored) return [];
+  const { kind, revisions } = stored;
+  return revisions
+    .filter(({ version }, index) => version > 0 && (revisions[index + 1]?.version ?? 0) === 0)
+    .map((last) => asReturned(kind, last));
+}
+
 const returned = new WeakMap<StoredKeyValue, KubeObject>();
 
 function asReturned({ apiVersion, kind }: Kind, stored: StoredKeyValue): KubeObject {

@@ -15,7 +15,10 @@ export function isRecent(world: World, time: string | undefined): boolean {
   return Math.abs(secondsSince(world, time)) < patienceSeconds;
 }
 
-export function oldestFirst({ metadata: a }: KubeObject, { metadata: b }: KubeObject): number {
+export function oldestFirst(
+  { metadata: a }: Pick<KubeObject, 'metadata'>,
+  { metadata: b }: Pick<KubeObject, 'metadata'>,
+): number {
   const field = a.creationTimestamp === b.creationTimestamp ? 'name' : 'creationTimestamp';
   const one = a[field] ?? '';
   const other = b[field] ?? '';

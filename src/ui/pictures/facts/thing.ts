@@ -107,14 +107,16 @@ export interface Detail {
   readonly isUnknown?: boolean | undefined;
 }
 
-/** A version of a workload's pods. */
+/** A version of a workload's pods. Every medium calls it by `image || name` on its box, by `name` elsewhere, and by `sign` in one cell. */
 export interface Revision {
-  /** As in `kubectl rollout history`. Among several workloads behind one Service, their order of creation. */
-  readonly number: number;
-  /** 0…3; undefined while it is the only revision with pods or recent answers. */
+  /** The tag of its image, such as `2.0`. If tags do not tell the versions apart: `revision 2`, or the name of its workload among several behind one Service. */
+  readonly name: string;
+  /** `menu:2.0` if `name` is its tag; otherwise empty. */
+  readonly image: string;
+  /** `■` for the first version and `◆` for the second. It stays the same when the version is alone, and after a rollback. */
+  readonly sign: string;
+  /** 0…3, the same for the same sign; undefined while it is the only version with pods or recent answers. */
   readonly hue: number | undefined;
-  /** The tag of the image, such as `2.0`; empty if that does not tell the revisions apart. */
-  readonly tag: string;
 }
 
 /**
@@ -198,12 +200,23 @@ export interface Visitor extends Thing {
   readonly shape: 'visitor';
   /** `http://menu/`; may be empty. */
   readonly request: string;
-  /** The beginning of the page that it got last, such as `Menu 2.0`; may be empty. */
+  /** The page that it got last, or its beginning and `…`, such as `Menu 2.0…`; may be empty. */
   readonly answer: string;
   /** Oldest first; empty if it does not keep sending. */
   readonly visits: readonly Visit[];
   /** Grows with each new cell, so that a medium can move the strip. */
   readonly count: number;
+  /** Of all its requests, also those that have left the strip. Undefined without a strip. */
+  readonly totals?: { readonly answered: number; readonly lost: number } | undefined;
+  /** It names every sign of the latest answers. Undefined or empty while only a workload's first version answers. */
+  readonly shares?: readonly Share[] | undefined;
+}
+
+/** A version's part of the answers since the user's last change. */
+export interface Share {
+  readonly revision: Revision;
+  /** Whole numbers that add up to 100. */
+  readonly percent: number;
 }
 
 /** A real request that has just ended. */

@@ -1,5 +1,5 @@
 /** The words that the media add to a scene. kubectl's own words, such as `Ready` and `Pending`, are the same in both languages. */
-import type { Bilingual } from '../../../sim/lib/language.ts';
+import { type Bilingual, counted } from '../../../sim/lib/language.ts';
 
 const en = {
   was: (cause: string) => (cause.includes(': ') ? `was “${cause}”` : `was: ${cause}`),
@@ -7,6 +7,8 @@ const en = {
   noPods: 'no pods',
   more: (count: number) => `+${count} more`,
   visitors: 'visitors',
+  answered: (count: number) => `${count} answered`,
+  lost: (count: number) => `${count} lost`,
   problem: 'Problem',
   cause: 'Cause',
   mended: 'Fixed',
@@ -20,6 +22,8 @@ const es: typeof en = {
   noPods: 'sin pods',
   more: (count) => `+${count} más`,
   visitors: 'visitas',
+  answered: (count) => counted(count, 'respondida'),
+  lost: (count) => counted(count, 'perdida'),
   problem: 'Problema',
   cause: 'Causa',
   mended: 'Arreglado',

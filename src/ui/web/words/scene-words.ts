@@ -1,12 +1,9 @@
 /** The words that the page adds to a scene. */
-import { type Bilingual, counted } from '../../../sim/lib/language.ts';
+import type { Bilingual } from '../../../sim/lib/language.ts';
 import { sceneWordsIn } from '../../pictures/scene/spoken-words.ts';
 
 const english = {
   ...sceneWordsIn.en,
-  answered: (count: number) => `${count} answered`,
-  slow: (count: number) => `${count} slow`,
-  lost: (count: number) => `${count} lost`,
   replay: {
     left: 'Previous step of the replay',
     right: 'Next step of the replay',
@@ -18,9 +15,6 @@ const english = {
 
 const spanish: typeof english = {
   ...sceneWordsIn.es,
-  answered: (count) => counted(count, 'respondida'),
-  slow: (count) => counted(count, 'lenta'),
-  lost: (count) => counted(count, 'perdida'),
   replay: {
     left: 'Paso anterior de la repetición',
     right: 'Paso siguiente de la repetición',

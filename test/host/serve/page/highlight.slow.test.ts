@@ -17,7 +17,7 @@ async function sceneOf(id: string) {
 
 test('the highlight of a rollout has answers of both versions', async () => {
   const visits = visitorsOf(await sceneOf('rolling-update')).flatMap((visitor) => visitor.visits);
-  expect(new Set(visits.flatMap(({ revision }) => revision?.number ?? [])).size).toBeGreaterThan(1);
+  expect(new Set(visits.flatMap(({ revision }) => revision?.sign ?? [])).size).toBeGreaterThan(1);
 });
 
 test('a scene in which nothing exists yet is no highlight', async () => {

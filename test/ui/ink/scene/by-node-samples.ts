@@ -86,8 +86,8 @@ export function staleRule(name = 'web'): ByNodeScene {
 
 /** Two revisions run and answer. */
 export function rollout(): ByNodeScene {
-  const first: Revision = { number: 1, hue: 0, tag: '1.0' };
-  const second: Revision = { number: 2, hue: 1, tag: '2.0' };
+  const first: Revision = { name: '1.0', image: 'menu:1.0', sign: '■', hue: 0 };
+  const second: Revision = { name: '2.0', image: 'menu:2.0', sign: '◆', hue: 1 };
   const of = (revision: Revision, name: string) => web(name, 'ready', { revision });
   const visits = [first, first, second, first, second].map((revision): Visit => ({ outcome: 'answered', revision }));
   return website([[of(first, 'j424v'), of(second, 'mh4f4')], [of(first, '5zsm4')], []], {

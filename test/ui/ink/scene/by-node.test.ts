@@ -91,7 +91,7 @@ test('a fault of the network is on its link, and parts that fail alike share a n
 });
 
 test('a wire leads only to a node with a pod that gets traffic, and a stale one ends at a cross', () => {
-  expect(drawn(rollout(), 9)).toMatch(/11212 ─▸.*\n.*\n╭ node-1 ─+┴.*node-2 ─+┴.*node-3 ─+╮\n.*j424v #1.*\n.*mh4f4 #2/);
+  expect(drawn(rollout(), 9)).toMatch(/■■◆■◆ ─▸.*\n.*\n╭ node-1 ─+┴.*node-2 ─+┴.*node-3 ─+╮\n.*j424v ■.*\n.*mh4f4 ◆/);
   expect(drawn(staleRule(), 9)).toMatch(/node-3 ─+[✗▾]/);
 });
 

@@ -88,9 +88,9 @@ test('only the subject and the trouble are solid', () => {
   ]);
 });
 
-test('old and new pods differ in number and hue, and so do their answers', () => {
-  expect(textOf(rollout(), 78, 16)).toMatch(/11212 5 ok.*#1 1\.0 +#2 2\.0/s);
-  expect(textOf(rollout(), 78, 7)).toMatch(/● j424v #1 +● mh4f4 #2/);
+test('old and new pods differ in sign and hue, and so do their answers', () => {
+  expect(textOf(rollout(), 78, 16)).toMatch(/■■◆■◆ 5 ok.*■ 1\.0 +◆ 2\.0/s);
+  expect(textOf(rollout(), 78, 7)).toMatch(/● j424v ■ +● mh4f4 ◆/);
   const text = textOf(rollout(), 78, 16, { theme: coloured });
   const colourOf = (name: string) => new RegExp(`\\x1b\\[([\\d;]+)m *● ${name}`).exec(text)?.[1];
   expect(colourOf('j424v')).toMatch(/^1;7;/);

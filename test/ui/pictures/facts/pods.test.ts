@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ownerThingOf } from '../../../../src/ui/pictures/facts/pods/owner-of.ts';
-import { podOf, podsOf, revisionOf, unlistedPodsOf } from '../../../../src/ui/pictures/facts/pods/pod-of.ts';
+import { podOf, podsOf, revisionsOverTime, unlistedPodsOf } from '../../../../src/ui/pictures/facts/pods/pod-of.ts';
 import type { DetailKind, Pod, Thing } from '../../../../src/ui/pictures/facts/thing.ts';
 import { byOwnerOf } from '../../../../src/ui/pictures/scene/by-owner/by-owner-of.ts';
 import { thingsOf } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
@@ -38,27 +38,33 @@ async function open() {
   };
 }
 
+const older = { name: '1.27', image: 'nginx:1.27', sign: '■', hue: 0 };
+const newer = { name: '1.28', image: 'nginx:1.28', sign: '◆', hue: 1 };
+
 test('a rollout has two ReplicaSets with a hue each, and a rollback brings the first hue back', async () => {
   const { owner, run, subject, type, world } = await open();
   const hues = async () => (await owner('deployment/web')).owners.map(({ revision }) => revision?.hue);
   await run('kubectl create deployment web --image=nginx:1.27 --replicas=2');
   const before = await owner('deployment/web');
   const [first] = before.owners[0]?.pods.listed ?? [];
-  expect(boxesOf(before)).toEqual(['1:1.27 2/2 ready ready']);
+  expect(boxesOf(before)).toEqual(['1.27 2/2 ready ready']);
   expect(first).toMatchObject({ group: 'web', name: expect.stringMatching(/^\w{5}$/), revision: { hue: undefined } });
   await type('kubectl set image deployment/web nginx=nginx:1.28');
   world.advance(300_000);
-  expect(boxesOf(await owner('deployment/web'))).toEqual(['1:1.27 2/2 ready ready', '2:1.28 0 → 1 starting']);
-  expect(boxesOf(await owner('deployment/web', true))).toEqual(['1: 2/2 ready ready', '2: 0 → 1 starting']);
+  expect(boxesOf(await owner('deployment/web'))).toEqual(['1.27 2/2 ready ready', '1.28 0 → 1 starting']);
+  expect(boxesOf(await owner('deployment/web', true))).toEqual([
+    'revision 1 2/2 ready ready',
+    'revision 2 0 → 1 starting',
+  ]);
   expect(await hues()).toEqual([0, 1]);
   await type('kubectl rollout status deployment/web', 'sleep 3');
-  expect(boxesOf(await owner('deployment/web'))).toEqual(['1:1.27 0/0 gone gone', '2:1.28 2/2 ready ready']);
+  expect(boxesOf(await owner('deployment/web'))).toEqual(['1.27 0/0 gone gone', '1.28 2/2 ready ready']);
   expect((await owner('deployment/web', true)).owners.at(-1)?.revision?.hue).toBeUndefined();
   await run();
   expect(await hues()).toEqual([1]);
-  expect(revisionOf(await subject(), first?.key ?? '')).toEqual({ number: 1, hue: 0, tag: '1.27' });
+  expect(revisionsOverTime(await subject(), first?.key ?? '')(world.now)).toEqual(older);
   await type('kubectl rollout undo deployment/web', 'sleep 0.3');
-  expect((await owner('deployment/web')).owners[0]?.revision).toEqual({ number: 3, hue: 0, tag: '1.27' });
+  expect((await owner('deployment/web')).owners[0]?.revision).toEqual(older);
   await run('sleep 60');
   expect(await hues()).toEqual([undefined]);
 });
@@ -72,18 +78,27 @@ test('StatefulSets and DaemonSets have revisions, and so have the workloads behi
       `kubectl patch ${target} -p '{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}'`,
       `kubectl set image ${target} main=nginx:1.28`,
     );
-    expect((await owner(target)).revision, kind).toEqual({ number: 2, hue: 1, tag: '1.28' });
-    expect((await pod(target)).revision, kind).toEqual({ number: 1, hue: 0, tag: '1.27' });
+    expect((await owner(target)).revision, kind).toEqual(newer);
+    expect((await pod(target)).revision, kind).toEqual(older);
   }
   await run(workload('Deployment', 'old', 'nginx:1.27', 'app: web, slot: old'));
   await run(workload('Deployment', 'new', 'nginx:1.28', 'app: web, slot: new'), 'kubectl expose deploy old --port=80');
-  const second = { number: 2, hue: 1, tag: '1.28' };
-  expect((await pod('deployment/new')).revision).toEqual(second);
+  expect((await pod('deployment/new')).revision).toEqual(newer);
   await run('kubectl expose deploy new --port=80');
-  expect((await pod('deployment/new')).revision).toEqual({ number: 1, hue: undefined, tag: '1.28' });
+  expect((await pod('deployment/new')).revision).toEqual({
+    ...older,
+    name: '1.28',
+    image: 'nginx:1.28',
+    hue: undefined,
+  });
   await run('kubectl set selector service old app=web');
-  expect((await pod('deployment/new')).revision).toEqual(second);
-  expect((await pod('deployment/new', true)).revision).toEqual({ number: 1, hue: undefined, tag: '' });
+  expect((await pod('deployment/new')).revision).toEqual(newer);
+  expect((await pod('deployment/new', true)).revision).toEqual({
+    name: 'revision 1',
+    image: '',
+    sign: '■',
+    hue: undefined,
+  });
 });
 
 test('a pod shows its containers, labels, probes and resources, and none of them while the cause is secret', async () => {

@@ -35,9 +35,7 @@ const rowsOf = (thing: Thing | undefined) =>
 const stripOf = (visitor: Visitor | undefined, cells: number) =>
   (visitor?.visits ?? [])
     .slice(-cells)
-    .map(
-      ({ outcome, revision }) => ({ answered: revision?.number ?? '#', failed: 'x', silent: '.', slow: 's' })[outcome],
-    )
+    .map(({ outcome, revision }) => ({ answered: revision?.sign ?? '#', failed: 'x', silent: '.', slow: 's' })[outcome])
     .join('');
 
 async function open(spec = 'workers: 1') {
@@ -180,13 +178,13 @@ describe('a visitor', { timeout: 60_000 }, () => {
       name: 'visitor',
       word: '200 OK',
       request: 'http://web/',
-      answer: 'Menu 1.0',
+      answer: 'Menu 1.0…',
     });
     expect(before.trips.at(-1)?.way.map(nameOf)).toEqual(['visitor', 'web', 'web-']);
     await run(30, 'kubectl set image deployment web menu=menu:2.0');
     const { visitor } = await look();
-    expect(visitor).toMatchObject({ answer: 'Menu 2.0', count: (before.visitor?.count ?? 0) + 30 });
-    expect(stripOf(visitor, 40)).toMatch(/^1{10}[12x]+2{10}$/);
+    expect(visitor).toMatchObject({ answer: 'Menu 2.0…', count: (before.visitor?.count ?? 0) + 30 });
+    expect(stripOf(visitor, 40)).toMatch(/^■{10}[■◆x]+◆{10}$/);
     expect((await look(lessonOf(['deployment/web']))).visitor?.name).toBe('visitor');
     const { subject } = await look(lessonOf(['deployment/web']));
     const later = subject.focus && { ...subject.focus, beganAtUs: subject.world.now };
@@ -225,8 +223,8 @@ describe('a visitor', { timeout: 60_000 }, () => {
     await run(10, web, expose, client);
     expect((await look()).callers).toEqual([]);
     await run(2, 'for i in 1 2 3 4; do kubectl exec client -- wget -qO- web; done', 'kubectl get pods');
-    expect((await look()).visitor).toMatchObject({ name: 'client', word: '200 OK', answer: 'Menu 1.0' });
-    expect(stripOf((await look()).visitor, 9)).toBe('1111');
+    expect((await look()).visitor).toMatchObject({ name: 'client', word: '200 OK', answer: 'Menu 1.0…' });
+    expect(stripOf((await look()).visitor, 9)).toBe('■■■■');
     await run(0, 'kubectl scale deployment web --replicas=0');
     expect((await look()).visitor).toMatchObject({ name: 'client', word: '', answer: '', visits: [] });
     await run(0, 'sleep 5', 'kubectl scale deployment web --replicas=1', '! kubectl exec client -- wget -qO- web');
@@ -291,7 +289,7 @@ describe('the way of a request', { timeout: 60_000 }, () => {
     const served = await look();
     expect(served.wires).toEqual(['laptop → shop', 'shop → web', 'web → web-', 'web → web-']);
     expect(served.trips.at(-1)?.way.map(nameOf)).toEqual(['laptop', 'shop', 'web', 'web-']);
-    expect(served.visitor?.answer).toBe('Menu 1.0');
+    expect(served.visitor?.answer).toBe('Menu 1.0…');
     const rules = ['shop.example/ web', 'shop.example/cart cart no such Service'];
     expect(rowsOf(served.thing('ingress/shop'))?.slice(0, 2)).toEqual(rules);
     expect(served.thing('ingress/shop')?.details.slice(0, 2)).toMatchObject([{ health: 'good' }, { health: 'broken' }]);
@@ -391,5 +389,55 @@ describe('the way of a request', { timeout: 60_000 }, () => {
     expect(named.drawn('networkpolicy/default/staff')).toMatchObject({ word: '', details: [{ isUnknown: true }] });
     expect((await look(lessonOf(['pod/client', 'service/web']))).wires).toEqual(['client → web', wire, wire]);
     expect((await look(lessonOf(['pod/till', 'service/web']))).wires).not.toContain('web ✗ web-');
+  });
+});
+
+describe('the past of a strip', () => {
+  const sharesOf = (visitor: Visitor | undefined) =>
+    visitor?.shares?.map(({ percent, revision }) => `${revision.sign} ${revision.name} ${percent}`);
+
+  test('answers keep their signs through a rollback, and the shares begin with the last change', async () => {
+    const { look, run } = await open();
+    await run(20, web, expose, 'kubectl patch deployment web -p \'{"spec":{"revisionHistoryLimit":1}}\'');
+    await run(20, pod('client', loop('web')));
+    expect(sharesOf((await look()).visitor)).toEqual([]);
+    await run(15, 'kubectl set image deployment/web menu=menu:2.0');
+    const rolled = (await look()).visitor;
+    expect(rolled?.shares?.map(({ revision }) => revision.name)).toEqual(['1.0', '2.0']);
+    expect(rolled?.shares?.reduce((sum, { percent }) => sum + percent, 0)).toBe(100);
+    await run(4, 'kubectl scale deployment web --replicas=3');
+    expect(sharesOf((await look()).visitor)).toEqual(['■ 1.0 0', '◆ 2.0 100']);
+    await run(70, 'kubectl rollout undo deployment/web');
+    const { visitor } = await look();
+    const past = stripOf(visitor, 200).slice(0, rolled?.visits.length);
+    expect(past).toBe(stripOf(rolled, 200));
+    expect(stripOf(visitor, 5)).toBe('■■■■■');
+  });
+
+  test('a StatefulSet that replaces a pod does not change what the old pod of that name answered', async () => {
+    const { look, run } = await open();
+    const template = '{metadata: {labels: {app: web}}, spec: {containers: [{name: menu, image: "menu:1.0"}]}}';
+    const spec = `{selector: {matchLabels: {app: web}}, template: ${template}}`;
+    const set = create(`{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: web}, spec: ${spec}}`);
+    await run(20, set, 'kubectl create service clusterip web --tcp=80');
+    await run(20, pod('client', loop('web')));
+    await run(50, 'kubectl set image statefulset/web menu=menu:2.0');
+    expect(stripOf((await look()).visitor, 60)).toMatch(/^■{10,}x*◆{5,}$/);
+  });
+
+  test('the totals are those of the log, also when the lost requests have left the strip', async () => {
+    const { look, run } = await open();
+    await run(20, web, expose);
+    await run(20, pod('client', loop('web', 0.2)));
+    await run(20, 'kubectl scale deployment web --replicas=0');
+    await run(10, 'kubectl scale deployment web --replicas=2');
+    const before = (await look()).visitor?.totals;
+    expect(before?.lost).toBeGreaterThan(5);
+    await run(210);
+    const { visitor } = await look();
+    expect(stripOf(visitor, 200)).not.toContain('x');
+    expect(visitor?.totals?.lost).toBe(before?.lost);
+    expect(visitor?.totals?.answered).toBeGreaterThan((before?.answered ?? 0) + 900);
+    await run(0, `test $(kubectl logs client | grep -c '^failed') = ${before?.lost}`);
   });
 });

@@ -46,7 +46,11 @@ test('wires, revisions and what a command has lit are said, and namesakes get th
   const service = thing('service', 'Service', 'web');
   const staged = thing('service', 'Service', 'web', [], { key: 'service/staging/web' });
   const visits = [1, 2, 1].map(
-    (number) => ({ outcome: 'answered', revision: { number, hue: number, tag: '' } }) as const,
+    (number) =>
+      ({
+        outcome: 'answered',
+        revision: { name: `${number}.0`, image: `menu:${number}.0`, sign: '■◆'.charAt(number - 1), hue: number },
+      }) as const,
   );
   const tiers = [tier({ services: [service], pods: pods([one, other]) }), tier({ services: [staged] })];
   const scene = byOwner([group(tiers, { visitors: [visitor(visits)] })], {
@@ -56,7 +60,7 @@ test('wires, revisions and what a command has lit are said, and namesakes get th
   expect(describeScene(scene)).toEqual([
     'visitor calls http://menu/.',
     'Requests are answered.',
-    'Answers come from revision 1 and revision 2.',
+    'Answers come from version 1.0 and version 2.0.',
     'pods aaaaa and bbbbb: Running.',
     'Service staging/web.',
     'Service web leads to pod aaaaa.',

@@ -31,7 +31,7 @@ beforeAll(async () => {
   start = prepared.world;
 });
 
-/** @returns the visitor at the beginning of a later step, and its strip with the number of each answer's revision */
+/** @returns the visitor at the beginning of a later step, and its strip with the sign of each answer's revision */
 async function visitorAfter(...lines: string[]) {
   const prepared = enter(start.fork(), { demoScript: '' });
   onTestFinished(() => prepared.shell.second()?.endAll());
@@ -40,7 +40,7 @@ async function visitorAfter(...lines: string[]) {
   const focus = { lesson, isSecret: false, goals: {}, stepBeganAtUs: world.now };
   const { entrances, visitors } = stageOf(subjectOf(world, focus, 'en'));
   const strip = visitors[0]?.visits.map(({ outcome, revision }) =>
-    outcome === 'answered' ? revision?.number : outcome[0],
+    outcome === 'answered' ? revision?.sign : outcome[0],
   );
   return { ...visitors[0], strip: strip?.join(''), way: entrances[0]?.map(({ kind }) => kind).join() };
 }
@@ -55,12 +55,12 @@ test.each([
 ])('through %s, the strip tells a canary from the stable pods, also after a change', async (_, name, kind, line) => {
   const visitor = await visitorAfter(line, 'sleep 20', 'kubectl scale deployment canary --replicas=2');
   expect(visitor).toMatchObject({ name, health: 'good', way: expect.stringContaining(kind) });
-  expect(visitor.strip).toMatch(/^(?=.*1)(?=.*2)[12]{20,}$/);
+  expect(visitor.strip).toMatch(/^(?=.*■)(?=.*◆)[■◆]{20,}$/);
 });
 
 test('through a port-forward, one pod answers, and the strip goes on after its end', async () => {
   const lines = ['kubectl port-forward deployment/canary 8080:80', loop('curl -s localhost:8080'), 'sleep 10'];
-  expect(await visitorAfter(...lines)).toMatchObject({ health: 'good', strip: expect.stringMatching(/^2{10,}$/) });
+  expect(await visitorAfter(...lines)).toMatchObject({ health: 'good', strip: expect.stringMatching(/^◆{10,}$/) });
   const after = await visitorAfter(...lines, 'kubectl rollout restart deployment canary', 'sleep 40');
-  expect(after).toMatchObject({ health: 'broken', strip: expect.stringMatching(/^2{10,}f{12,}$/) });
+  expect(after).toMatchObject({ health: 'broken', strip: expect.stringMatching(/^◆{10,}f{12,}$/) });
 });

@@ -40,9 +40,9 @@ function outlineOfTier({ chains, owners, pods, services, sources, wall }: Tier):
     .trim();
 }
 
-/** `1:1.0 3 → 2 ready ready leaving`: each box of pods with its revision, its word and the lifecycles of its pods. */
+/** `1.0 3 → 2 ready ready leaving`: each box of pods with its revision, its word and the lifecycles of its pods. */
 export function boxesOf({ owners, pods, revision, word }: Owner): string[] {
-  const title = revision ? [`${revision.number}:${revision.tag}`, word] : [word];
+  const title = revision ? [revision.name, word] : [word];
   return owners.length > 0 ? owners.flatMap(boxesOf) : [[...title, ...lifecyclesOf(pods)].join(' ')];
 }
 

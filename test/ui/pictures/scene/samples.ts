@@ -1,4 +1,5 @@
 /** Scenes by owner that are written by hand, for the painters of both media. */
+
 import {
   broken,
   type Detail,
@@ -19,6 +20,7 @@ import {
   warning,
   working,
 } from '../../../../src/ui/pictures/facts/thing.ts';
+import { sharesOf } from '../../../../src/ui/pictures/facts/traffic/shares.ts';
 import {
   type ByOwnerScene,
   type Group,
@@ -95,7 +97,17 @@ export function owner(kind: string, name: string, own: readonly Pod[], more: Par
 
 export function visitor(visits: readonly Visit[], more: Partial<Visitor> = {}): Visitor {
   const state = visits.at(-1)?.outcome === 'failed' ? broken('no answer') : good('200 OK');
-  const request = { request: 'http://menu/', answer: '', visits, count: visits.length };
+  const countOf = (...outcomes: Visit['outcome'][]) =>
+    visits.filter(({ outcome }) => outcomes.includes(outcome)).length;
+  const totals = visits.length > 0 ? { answered: countOf('answered', 'slow'), lost: countOf('failed') } : undefined;
+  const request = {
+    request: 'http://menu/',
+    answer: '',
+    visits,
+    count: visits.length,
+    totals,
+    shares: sharesOf(visits, visits),
+  };
   return { ...thing('visitor', 'Pod', 'visitor'), ...state, shape: 'visitor', ...request, ...more };
 }
 
@@ -133,8 +145,8 @@ const onNode = (number: number, image = 'cafe/menu:1.0') => [
 ];
 
 function rollingUpdate(): ByOwnerScene {
-  const first: Revision = { number: 1, hue: 0, tag: '1.0' };
-  const second: Revision = { number: 2, hue: 1, tag: '2.0' };
+  const first: Revision = { name: '1.0', image: 'menu:1.0', sign: '■', hue: 0 };
+  const second: Revision = { name: '2.0', image: 'menu:2.0', sign: '◆', hue: 1 };
   const old = [pod('bv8tx', 'ready', onNode(1)), pod('qnmks', 'ready', onNode(2)), pod('cljdg', 'leaving', onNode(3))];
   const fresh = [
     pod('mh4f4', 'ready', onNode(3, 'cafe/menu:2.0')),
@@ -143,7 +155,7 @@ function rollingUpdate(): ByOwnerScene {
   const set = (revision: Revision, own: readonly Pod[], word: string) =>
     owner(
       'ReplicaSet',
-      `menu-${revision.number}`,
+      `menu-${revision === first ? 1 : 2}`,
       own.map((each) => ({ ...each, revision, group: 'menu' })),
       { revision, word },
     );

@@ -3,7 +3,7 @@
  * Models pkg/controller/deployment (sync.go getNewReplicaSet, rollback.go) and its util.
  */
 
-import { DESIRED, MAX, REVISION } from '../../api/deployment-annotations.ts';
+import { DESIRED, HISTORY, MAX, REVISION } from '../../api/deployment-annotations.ts';
 import { deepEqual } from '../../api/equal.ts';
 import { templateHash } from '../../api/hash.ts';
 import type { Deployment, PodTemplateSpec, ReplicaSet, StringMap } from '../../api/types.ts';
@@ -15,7 +15,6 @@ import { hasProgressDeadline, type Rollout, statusWith, withCondition } from './
 import { controllerOf, ownerReference } from './pods.ts';
 
 const HASH = 'pod-template-hash';
-const HISTORY = 'deployment.kubernetes.io/revision-history';
 const ROLLBACK_TO = 'deprecated.deployment.rollback.to';
 const MAX_HISTORY_CHARACTERS = 2_000;
 const MAX_NAME = 253;

@@ -152,7 +152,7 @@ function tierPhrase(tier: Tier, brush: Brush, wording: Wording): Phrase {
       revisions.length < 2
         ? [podsPhrase(pods, brush, wording)]
         : revisions.map(({ pods: own, revision }) =>
-            separated([[span(`#${revision?.number}`, styleOfRevision(revision))], podsPhrase(own, brush, wording)]),
+            separated([[span(revision?.name ?? '', styleOfRevision(revision))], podsPhrase(own, brush, wording)]),
           );
     const name = form.isBrief ? nameOf(owner, scene) : titleOf(owner, brush);
     return separated([name, pods.total > 0 ? markOf(owner, scene) : statusOf(owner, brush), ...inside]);

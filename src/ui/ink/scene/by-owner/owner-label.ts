@@ -1,4 +1,4 @@
-/** The words in the lower edge of an owner's box: `Deployment menu · 2/3 ─── wants [−] 3 [+]`, or `ReplicaSet #2 · 1 → 2 · menu:2.0`. */
+/** The words in the lower edge of an owner's box: `Deployment menu · 2/3 ─── wants [−] 3 [+]`, or `ReplicaSet menu:2.0 · 1 → 2`. */
 
 import { type DetailKind, isTrouble, type Owner } from '../../../pictures/facts/thing.ts';
 import { allPodsOf } from '../../../pictures/scene/by-owner/members.ts';
@@ -7,7 +7,7 @@ import { type Block, keyed, widthInEdge, writeInEdge } from '../parts/block.ts';
 import { controlsOn } from '../parts/controls.ts';
 import { detailRows } from '../parts/details.ts';
 import { markOf, nameOf, stateOf, stateStyles, styleOfRevision } from '../parts/look.ts';
-import { asManyAsFit, dot, firstThatFits, type Phrase, separated, span, widthOf } from '../parts/phrase.ts';
+import { asManyAsFit, dot, firstThatFits, type Phrase, separated, span } from '../parts/phrase.ts';
 import { kindOf } from '../parts/things.ts';
 import { partWordsIn } from '../parts/words.ts';
 import type { Pen } from './pen.ts';
@@ -32,10 +32,7 @@ export function labelled(block: Block, owner: Owner, pen: Pen, isPart = false): 
       const room = area.width - widthInEdge([], tail) - 2;
       const details = detailsOf(owner, pen, [...scene.askedDetails, ...scene.furtherDetails], hue);
       const name = firstThatFits(names, room);
-      const whole = asManyAsFit([name, ...details], room, dot);
-      // Without room for the image, its tag still tells the versions apart.
-      const tag = hue && widthOf(whole) === widthOf(name) ? (owner.revision?.tag ?? '') : '';
-      const label = tag === '' ? whole : asManyAsFit([name, [span(tag, hue)]], room, dot);
+      const label = asManyAsFit([name, ...details], room, dot);
       writeInEdge(sheet, { ...area, y: area.y + area.height - 1 }, label, tail);
     },
   });
@@ -43,7 +40,7 @@ export function labelled(block: Block, owner: Owner, pen: Pen, isPart = false): 
 
 /** @returns the longest first */
 function namesOf(owner: Owner, { form, level, scene }: Pen, isPart: boolean, hue: Style | undefined): Phrase[] {
-  const text = isPart && owner.revision ? `#${owner.revision.number}` : owner.name;
+  const text = isPart && owner.revision ? owner.revision.image || owner.revision.name : owner.name;
   const name = separated([nameOf(owner, scene, { hue, text, isFramed: true }), markOf(owner, scene)]);
   // The pods in it have the signs of its state.
   const style = isTrouble(owner) ? stateStyles[owner.health] : hue;
@@ -62,9 +59,8 @@ function detailsOf(owner: Owner, pen: Pen, kinds: readonly DetailKind[], hue?: S
     pen.level.details.includes(kind) && listed.some(({ details }) => details.some((each) => each.kind === kind));
   const own = kinds.filter((kind) => !isShownByPods(kind));
   const level = { ...pen.level, details: own.filter((kind) => kind !== 'container'), mostOfKind: 2 };
-  const tag = hue && owner.revision?.tag;
   const containers = own.includes('container') ? owner.details.filter(({ kind }) => kind === 'container') : [];
   const images = containers.map(({ value }) => value.replace(/.*\//, ''));
-  const versions = images.length === 0 && tag ? [tag] : images;
+  const versions = images.filter((image) => owner.kind !== 'ReplicaSet' || image !== owner.revision?.image);
   return [...detailRows(owner, { ...pen, level }), ...versions.map((text) => [span(text, hue ?? 'dim')])];
 }

@@ -68,7 +68,7 @@ function visitorBlock(visitor: Visitor, pen: Pen): Block {
   const { form, width } = pen;
   const answerWidth = form.isBrief ? 13 : width < 100 ? 16 : 24;
   if (form.lead === 'column' || form.lead === 'stack')
-    return headed(visitor.key, visitorName(visitor, pen), visitorRows(visitor, answerWidth));
+    return headed(visitor.key, visitorName(visitor, pen), visitorRows(visitor, answerWidth, pen.scene.language));
   if (form.lead === 'card') return visitorCard(visitor, pen, answerWidth);
   const length = form.isBrief ? 8 : Math.max(12, Math.min(pen.isLarge ? 48 : 24, width - 70));
   const unanswered = visitorInRow({ ...visitor, answer: '', word: '', health: 'good' }, pen, length, 0);

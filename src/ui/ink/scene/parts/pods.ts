@@ -13,7 +13,7 @@ import { isEmpty, opening, type Phrase, restyled, separated, space, span, widthO
 export interface PodForm {
   /** It does not stand in the box of its workload, so its name begins with that of the workload. */
   readonly hasGroup?: boolean | undefined;
-  /** It does not stand in the box of its revision, so it has the revision's number while there are two. */
+  /** It does not stand in the box of its revision, so it has the revision's sign while there are two. */
   readonly hasRevision?: boolean | undefined;
   /** A card without details has the word of its state inside. */
   readonly isNeverEmpty?: boolean | undefined;
@@ -21,23 +21,23 @@ export interface PodForm {
   readonly widest?: number | undefined;
 }
 
-/** `●`. With `hasRevision`, a Ready pod is the number of its revision, as in the visitor's strip. */
+/** `●`. With `hasRevision`, a Ready pod is the sign of its revision, as in the visitor's strip. */
 export function podSign(pod: Pod, { scene }: Brush, { hasRevision }: PodForm = {}): Phrase {
   const hue = hasRevision && pod.lifecycle === 'ready' ? styleOfRevision(pod.revision) : undefined;
-  const sign = hue ? String((pod.revision?.number ?? 0) % 10) : podSigns[pod.lifecycle];
+  const sign = hue && pod.revision ? pod.revision.sign : podSigns[pod.lifecycle];
   const emphasis = emphasisOf(pod.key, scene);
   const isLit = emphasis === 'read' || emphasis === 'changed' || emphasis === 'beat';
   return [opening(pod.id, span(sign, hue ?? stateStyles[pod.health], isLit ? 'selected' : undefined))];
 }
 
-/** `● bv8tx`, or `● menu-…-bv8tx #2` */
+/** `● bv8tx`, or `● menu-…-bv8tx ◆` */
 export function podName(pod: Pod, { scene }: Brush, form: PodForm = {}, isFramed = false): Phrase {
   const hue = styleOfRevision(pod.revision);
   const text = form.hasGroup && pod.group !== '' && pod.name !== '' ? `${pod.group}-…${pod.name}` : pod.name;
   return separated([
     [opening(pod.id, span(podSigns[pod.lifecycle], stateStyles[pod.health]))],
     nameOf(pod, scene, { hue, isFramed, text }),
-    form.hasRevision && hue ? [span(`#${pod.revision?.number}`, hue)] : [],
+    form.hasRevision && hue ? [span(pod.revision?.sign ?? '', hue)] : [],
     pod.lifecycle === 'failing' && emphasisOf(pod.key, scene) === 'cause' ? [] : markOf(pod, scene),
   ]);
 }

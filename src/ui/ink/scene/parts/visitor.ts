@@ -1,42 +1,83 @@
 /** The visitor: its name, the strip of its latest requests, and the answer that it got. */
 import { STRIP_SIGNS } from '../../../../lessons/texts/strip-block.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import { isTrouble, type Visit, type Visitor } from '../../../pictures/facts/thing.ts';
 import { levelOfVisitors } from '../../../pictures/scene/levels.ts';
+import { leadsWithShares, textOfShare } from '../../../pictures/scene/shares.ts';
+import { sceneWordsIn } from '../../../pictures/scene/spoken-words.ts';
+import { clip } from '../../../words/line.ts';
 import { type Block, boxed, keyed, lines } from './block.ts';
 import { controlsOn } from './controls.ts';
 import { detailRows } from './details.ts';
 import { type Brush, edgeOf, markOf, nameOf, stateOf, styleOfRevision } from './look.ts';
-import { firstThatFits, isEmpty, type Phrase, padded, type Span, separated, span } from './phrase.ts';
+import {
+  firstThatFits,
+  isEmpty,
+  type Phrase,
+  padded,
+  type Span,
+  separated,
+  span,
+  twoSpaces,
+  widthOf,
+} from './phrase.ts';
 
 export const visitStyles = { ok: 'good', slow: 'warn', failed: 'bad' } as const;
 
-/** Every so many answers have a smaller sign, so that the strip can be seen to move. */
-export const tickEvery = 10;
+/** A quote with less room than this says too little. */
+const shortestQuote = 10;
 
-/** `■■■✗✗`, or `11121` while two revisions answer. It has `length` cells from its first visit on, and the newest is at the right. */
-export function stripOf({ count, visits }: Pick<Visitor, 'count' | 'visits'>, length: number): Phrase {
+/** `■■■✗✗`, or `■■■◆■` while two versions answer. It has `length` cells from its first visit on, and the newest is at the right. */
+export function stripOf({ visits }: Pick<Visitor, 'visits'>, length: number): Phrase {
   if (visits.length === 0 || length <= 0) return [];
   const shown = visits.slice(-length);
-  const cells = shown.map((visit, index) =>
-    cellOf(visit, shown.length > tickEvery * 2 && (count - shown.length + index) % tickEvery === 0),
-  );
-  return [span(STRIP_SIGNS.unknown.repeat(length - shown.length), 'dim'), ...cells];
+  return [span(STRIP_SIGNS.unknown.repeat(length - shown.length), 'dim'), ...shown.map(cellOf)];
 }
 
-function cellOf({ outcome, revision }: Visit, isTick: boolean): Span {
+function cellOf({ outcome, revision }: Visit): Span {
   if (outcome === 'failed' || outcome === 'slow') return span(STRIP_SIGNS[outcome], visitStyles[outcome]);
   if (outcome === 'silent') return span(STRIP_SIGNS.unknown, 'dim');
-  const hue = styleOfRevision(revision);
-  return hue ? span(String((revision?.number ?? 0) % 10), hue) : span(isTick ? '▪' : STRIP_SIGNS.ok, 'good');
+  return span(revision?.sign ?? STRIP_SIGNS.ok, styleOfRevision(revision) ?? 'good');
 }
 
-/** `"Menu 2.0"` in the hue of the revision that sent it, or else how the last request went. */
-export function answerOf(visitor: Visitor, widest: number): Phrase {
+/**
+ * How the visitor fares, in exactly `width` cells: `■ 1.0 80 %  ◆ 2.0 20 %`, `"Menu 2.0…"  19 lost` or `✗ no answer`.
+ * The first part leaves room for the lost requests if it can, and the others follow as far as they fit.
+ */
+export function answerOf(visitor: Visitor, width: number, language: Language): Phrase {
+  const { answered = 0, lost = 0 } = visitor.totals ?? {};
+  const words = sceneWordsIn[language];
+  const losses = lost > 0 ? [span(words.lost(lost), 'bad')] : [];
+  const [shares = [], ...briefShares] = sharesOf(visitor);
+  const leads = leadsWithShares(visitor) ? [shares, ...briefShares] : [];
+  const firstIn = (room: number) => firstThatFits([...leads, ...resultsOf(visitor, room)], room);
+  const beside = firstIn(width - (lost > 0 ? widthOf(losses) + 2 : 0));
+  const first = widthOf(beside) < shortestQuote ? firstIn(width) : beside;
+  const totals = lost > 0 ? [span(`${words.answered(answered)}, `, 'dim'), ...losses] : [];
+  const legend = leads.length > 0 ? [] : shares;
+  const forms = [[legend, totals], [legend, losses], [totals], [losses], [legend], []];
+  const rows = forms.map((rest) => separated([first, ...rest], twoSpaces));
+  return padded(firstThatFits(rows, width), width);
+}
+
+/** `■ 1.0 80 %  ◆ 2.0 20 %`, and the same without the names. */
+function sharesOf({ shares = [] }: Visitor): Phrase[] {
+  return [true, false].map((hasName) =>
+    separated(
+      shares.map((share) => [span(textOfShare(share, hasName), styleOfRevision(share.revision) ?? 'good')]),
+      twoSpaces,
+    ),
+  );
+}
+
+/** `"Menu 2.0…"` in the hue of the version that sent it, or else how the last request went. @returns the longest first */
+function resultsOf(visitor: Visitor, room: number): Phrase[] {
   const { answer, health, visits, word } = visitor;
-  if (isTrouble(visitor)) return firstThatFits([stateOf(visitor), stateOf({ health, word: '' })], widest);
+  if (isTrouble(visitor)) return [stateOf(visitor), stateOf({ health, word: '' })];
   const style = health === 'good' ? 'good' : 'dim';
-  const page = answer === '' ? [] : [[span(`"${answer}"`, styleOfRevision(visits.at(-1)?.revision) ?? style)]];
-  return firstThatFits([...page, [span(word, style)]], widest);
+  const quote = `"${clip(answer, Math.max(room, shortestQuote) - 2)}"`;
+  const page = answer === '' ? [] : [[span(quote, styleOfRevision(visits.at(-1)?.revision) ?? style)]];
+  return [...page, [span(word, style)]];
 }
 
 /** Its state is that of its request, so it does not colour its name or its frame. */
@@ -50,32 +91,32 @@ export function visitorName(visitor: Visitor, brush: Brush, isFramed = false): P
   return separated([nameOf(itself(visitor), scene, { isFramed }), markOf(visitor, scene), ...labels]);
 }
 
-/** `visitor 111121 "Menu 2.0"` */
+/** `visitor ■■■◆■ ■ 1.0 80 %  ◆ 2.0 20 %` */
 export function visitorInRow(visitor: Visitor, brush: Brush, stripLength: number, widestAnswer: number): Phrase {
   return separated([
     visitorName(visitor, brush),
     controlsOn(visitor, brush),
     stripOf(visitor, stripLength),
-    answerOf(visitor, widestAnswer),
+    answerOf(visitor, widestAnswer, brush.scene.language),
   ]);
 }
 
 /** What the visitor asks for, its strip and its answer, in rows of `width` cells, so that nothing moves when the answer changes. */
-export function visitorRows(visitor: Visitor, width: number): Phrase[] {
+export function visitorRows(visitor: Visitor, width: number, language: Language): Phrase[] {
   const rows = [
     firstThatFits(
       [visitor.request, visitor.request.replace(/^http:\/\/|\/$/g, '')].map((text) => [span(text, 'dim')]),
       width,
     ),
     stripOf(visitor, width),
-    answerOf(visitor, width),
+    answerOf(visitor, width, language),
   ];
   return rows.filter((row) => !isEmpty(row)).map((row) => padded(row, width));
 }
 
 /** @param width  of its inside */
 export function visitorCard(visitor: Visitor, brush: Brush, width: number): Block {
-  const rows = visitorRows(visitor, width);
+  const rows = visitorRows(visitor, width, brush.scene.language);
   const card = boxed({
     edge: edgeOf(itself(visitor), brush.scene),
     title: visitorName(visitor, brush, true),

@@ -1,15 +1,16 @@
 /** A pod as it really is, and the pods in a box. */
 
 import { podsThatRun } from '../../../../sim/cluster/observe/machines.ts';
-import { storedObject } from '../../../../sim/cluster/observe/revisions.ts';
+import { incarnationsOf, storedObject } from '../../../../sim/cluster/observe/revisions.ts';
 import type { Pod as ApiPod } from '../../../../sim/k8s/api/types.ts';
+import { SECOND } from '../../../../sim/lib/units.ts';
 import type { Health } from '../../../words/health.ts';
 import { splitPodName } from '../../../words/pod-name.ts';
 import { MomentMemo } from '../../subject/moment-memo.ts';
 import { targetOf } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { isOfSystem } from '../../subject/workloads.ts';
-import { isPod } from '../ages.ts';
+import { isPod, secondsSince } from '../ages.ts';
 import { good, isFault, isTrouble, type Lifecycle, type Pod, type Pods, type Revision, warning } from '../thing.ts';
 import { justDeletedPods } from './deleted.ts';
 import { detailsOfPod } from './details.ts';
@@ -54,8 +55,9 @@ const readyPods = new WeakMap<ApiPod, Pod>();
 /** A Ready pod is not examined again until its object changes, or its node stops reporting. */
 function countedPodOf(subject: Subject, pod: ApiPod): Pod {
   const known = readyPods.get(pod);
-  if (known && isReporting(subject.world, known.node) && known.revision?.hue === revisionOfPod(subject, pod)?.hue)
-    return known;
+  const revision = known && revisionOfPod(subject, pod);
+  const isAlike = known?.revision?.hue === revision?.hue && known?.revision?.name === revision?.name;
+  if (known && isAlike && isReporting(subject.world, known.node)) return known;
   const thing = plainPodOf(subject, pod);
   if (thing.lifecycle === 'ready' && thing.health === 'good' && !thing.isUnreported) readyPods.set(pod, thing);
   return thing;
@@ -134,8 +136,17 @@ export function podsOf(pods: readonly Pod[], lacking = 0, owner = '', health: He
   return { listed: whole.filter((pod) => kept.has(pod)), counts, total: pods.length + lacking };
 }
 
-/** @param target  of a pod, which may be gone by now */
-export function revisionOf(subject: Subject, target: string): Revision | undefined {
-  const object = storedObject(subject.world.kernel.state, target)?.object;
-  return isPod(object) ? revisionOfPod(subject, object) : undefined;
+/**
+ * A StatefulSet gives the same name to pods of several versions, so the time decides.
+ * @param target  of a pod, which may be gone by now
+ */
+export function revisionsOverTime(subject: Subject, target: string): (atUs: number) => Revision | undefined {
+  const { world } = subject;
+  const pods = incarnationsOf(world.kernel.state, target)
+    .filter(isPod)
+    .map((pod) => ({
+      createdUs: world.now - secondsSince(world, pod.metadata.creationTimestamp) * SECOND,
+      revision: revisionOfPod(subject, pod),
+    }));
+  return (atUs) => (pods.findLast(({ createdUs }) => createdUs <= atUs) ?? pods[0])?.revision;
 }

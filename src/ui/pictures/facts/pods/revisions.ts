@@ -1,7 +1,10 @@
-/** The versions of a workload's pods, each with a number, a hue and the tag of its image. */
+/** The versions of a workload's pods, each with one name, one sign and one hue. */
+
+import { STRIP_SIGNS } from '../../../../lessons/texts/strip-block.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
-import { REVISION } from '../../../../sim/k8s/api/deployment-annotations.ts';
+import { HISTORY, REVISION } from '../../../../sim/k8s/api/deployment-annotations.ts';
 import type { KubeObject, Pod, Service } from '../../../../sim/k8s/api/types.ts';
+import type { Language } from '../../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import { neutraliseLine } from '../../../words/line.ts';
 import { all, textsAt } from '../../subject/objects.ts';
@@ -10,8 +13,10 @@ import { templateOf, type WorkloadObject, workloadsIn } from '../../subject/work
 import { oldestFirst } from '../ages.ts';
 import type { Revision } from '../thing.ts';
 import { deletionsWithin } from './deleted.ts';
+import { podWords } from './words.ts';
 
-const hueCount = 4;
+/** The first is the sign of any answer, so that the past stays as it is when a second version comes. */
+export const versionSigns: readonly string[] = [STRIP_SIGNS.ok, '◆', '★', '▼'];
 /** The visitor's strip may have answers of a pod for this long after its end. */
 const answerSeconds = 45;
 /** Only so many workloads and Services of a namespace are compared, so that the cost does not grow with the cluster. */
@@ -21,7 +26,13 @@ const HASH = 'controller-revision-hash';
 /** A ReplicaSet or a ControllerRevision. */
 interface Version {
   readonly key: string;
+  readonly metadata: KubeObject['metadata'];
+  /** As in `kubectl rollout history`. */
   readonly number: number;
+  /** 0 for the first version that was made. A rollback changes the number, and not this. */
+  readonly place: number;
+  /** The name of its workload, if that shares a Service with others. */
+  readonly rival?: string;
   readonly images: readonly string[];
   /** It has pods, wants some, or had some a moment ago. */
   readonly isLive: boolean;
@@ -87,14 +98,17 @@ const lastRevisions = memoizeLast<Map<string, ReadonlyMap<string, Revision>>>();
 /** By the keys of the versions. */
 function revisionsIn(subject: Subject, namespace = ''): ReadonlyMap<string, Revision> {
   const { state } = subject.world.kernel;
-  const known = lastRevisions([state, state.steps, state.now, subject.focus?.isSecret], () => new Map());
+  const known = lastRevisions(
+    [state, state.steps, state.now, subject.language, subject.focus?.isSecret],
+    () => new Map(),
+  );
   const revisions = known.get(namespace) ?? readRevisions(subject, namespace);
   known.set(namespace, revisions);
   return revisions;
 }
 
 /** Which workloads a Service picks, their images, and a rollout that has just ended would give a cause away. */
-function readRevisions({ focus, world }: Subject, namespace: string): Map<string, Revision> {
+function readRevisions({ focus, language, world }: Subject, namespace: string): Map<string, Revision> {
   const isSecret = focus?.isSecret === true;
   const deletions = isSecret ? [] : deletionsWithin(world, answerSeconds);
   const lately = new Set(deletions.map(({ object }) => object.owners[0]?.uid));
@@ -104,55 +118,78 @@ function readRevisions({ focus, world }: Subject, namespace: string): Map<string
     ...shared
       .filter(({ length }) => length > 1)
       .map((rivals) =>
-        rivals.flatMap((workload, index) =>
-          versionsOf(world, workload, lately).map((version) => ({ ...version, number: index + 1 })),
-        ),
+        rivals
+          .flatMap((workload) =>
+            versionsOf(world, workload, lately).map((version) => ({ ...version, rival: workload.metadata.name })),
+          )
+          .sort(oldestFirst)
+          .map((version, place) => ({ ...version, place })),
       ),
   ];
-  return new Map(families.flatMap((versions) => revisionsOf(versions, isSecret)));
+  return new Map(families.flatMap((versions) => revisionsOf(versions, isSecret, language)));
 }
 
-/** @param lately  the uids of the owners that have lost a pod a moment ago. @returns oldest first, so that a rollback brings back a version's hue */
+/** @param lately  the uids of the owners that have lost a pod a moment ago. @returns oldest first */
 function versionsOf(world: World, { kind, metadata }: WorkloadObject, lately: ReadonlySet<unknown>): Version[] {
   const { uid = '-' } = metadata;
   if (kind === 'Deployment')
     return all(world, 'ReplicaSet', uid)
       .sort(oldestFirst)
-      .map(({ metadata: { annotations, uid: key = '-' }, spec }) => ({
+      .map(({ metadata, metadata: { annotations, uid: key = '-' }, spec }) => ({
         key,
+        metadata,
         number: Number(annotations?.[REVISION]) || 1,
+        place: Math.max(1, Number.parseInt(annotations?.[HISTORY] ?? annotations?.[REVISION] ?? '', 10) || 1) - 1,
         images: textsAt(spec, 'template.spec.containers.image'),
         isLive: (spec.replicas ?? 0) > 0 || lately.has(key) || all(world, 'Pod', key).length > 0,
       }));
   const used = new Set(all(world, 'Pod', uid).map((pod) => keyOfHash(uid, pod.metadata.labels?.[HASH])));
   const stored = all(world, 'ControllerRevision', uid).sort(oldestFirst);
   const newest = Math.max(...stored.map(({ revision }) => revision));
-  return stored.map(({ data, metadata: { name }, revision }) => ({
+  return stored.map(({ data, metadata, metadata: { name }, revision }, place) => ({
     key: keyOfHash(uid, name),
+    metadata,
+    place,
     number: revision,
     images: textsAt(data, 'spec.template.spec.containers.image'),
     isLive: revision === newest || used.has(keyOfHash(uid, name)),
   }));
 }
 
-function revisionsOf(versions: readonly Version[], isSecret: boolean): [string, Revision][] {
+function revisionsOf(versions: readonly Version[], isSecret: boolean, language: Language): [string, Revision][] {
   const live = versions.filter(({ isLive }) => isLive);
-  const hues = new Map<Version, number>();
-  for (const version of live.length > 1 ? live : []) {
-    const wanted = Array.from({ length: hueCount }, (_, step) => (versions.indexOf(version) + step) % hueCount);
-    hues.set(version, wanted.find((hue) => ![...hues.values()].includes(hue)) ?? hues.size % hueCount);
+  const { length } = versionSigns;
+  // The signs repeat, so a version takes the next one if an older version still uses its own.
+  const looks = new Map<Version, number>();
+  for (const version of live) {
+    const wanted = versionSigns.map((_, step) => (version.place + step) % length);
+    looks.set(version, wanted.find((look) => ![...looks.values()].includes(look)) ?? version.place % length);
   }
-  const tagOf = isSecret ? () => '' : tagAmong(live);
-  return versions.map((version) => [
-    version.key,
-    { number: version.number, hue: hues.get(version), tag: tagOf(version) },
-  ]);
+  const imageOf = isSecret ? () => '' : imageAmong(live);
+  const nameOf = (version: Version) => {
+    const revision = podWords[language].revision(version.number);
+    const isRolling = live.some((other) => other !== version && other.rival === version.rival);
+    return version.rival === undefined ? revision : isRolling ? `${version.rival} ${revision}` : version.rival;
+  };
+  return versions.map((version) => {
+    const look = looks.get(version) ?? version.place % length;
+    const image = imageOf(version);
+    const hue = version.isLive && live.length > 1 ? look : undefined;
+    return [version.key, { name: tagOf(image) || nameOf(version), image, sign: versionSigns[look] ?? '', hue }];
+  });
 }
 
-/** The tag of the first container whose tag tells the versions apart. */
-function tagAmong(versions: readonly Version[]): (version: Version) => string {
-  const tagAt = (index: number) => (version: Version) =>
-    neutraliseLine(/:([^/@:]+)$/.exec(version.images[index]?.replace(/@.*/, '') ?? '')?.[1] ?? '');
-  const readers = (versions[0]?.images ?? ['']).map((_, index) => tagAt(index));
-  return readers.find((read) => new Set(versions.map(read)).size === versions.length) ?? (() => '');
+/** The image of the first container whose tag tells the versions apart, without its registry and its digest. */
+function imageAmong(versions: readonly Version[]): (version: Version) => string {
+  const imageAt = (index: number) => (version: Version) =>
+    neutraliseLine(version.images[index]?.replace(/@.*/, '').replace(/.*\//, '') ?? '');
+  const readers = (versions[0]?.images ?? ['']).map((_, index) => imageAt(index));
+  const tellsApart = (read: (version: Version) => string) =>
+    new Set(versions.map((version) => tagOf(read(version)))).size === versions.length;
+  return readers.find(tellsApart) ?? (() => '');
+}
+
+/** An image without a tag goes by its own name. */
+function tagOf(image: string): string {
+  return image.slice(image.indexOf(':') + 1);
 }

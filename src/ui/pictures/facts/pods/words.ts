@@ -23,6 +23,7 @@ const english = {
   leftOver: (count: number) => `+${count} that would not be replaced`,
   suspended: 'suspended',
   paused: 'rollout paused',
+  revision: (number: number) => `revision ${number}`,
   newPod: 'new pod',
   refused: 'refused',
 };
@@ -51,6 +52,7 @@ const spanish: PodWords = {
   leftOver: (count) => (count === 1 ? '+1 que no se repondría' : `+${count} que no se repondrían`),
   suspended: 'suspendido',
   paused: 'rollout en pausa',
+  revision: (number) => `revisión ${number}`,
   newPod: 'pod nuevo',
   refused: 'rechazado',
 };

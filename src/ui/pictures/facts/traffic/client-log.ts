@@ -49,6 +49,10 @@ export function clientLinesOf(world: World, client: string, most: number): Clien
     .slice(-most);
 }
 
+export function failuresLoggedBy(world: World, client: string): number {
+  return logsOf(world, client).reduce((sum, log) => sum + log.filter(({ text }) => /^failed\b/.test(text)).length, 0);
+}
+
 function logsOf(world: World, client: string) {
   if (client === 'laptop') return [visitorsLog(world)];
   const directory = directoryOf(client);

@@ -32,14 +32,19 @@ function mayKnowSecret(world: World, { asked, calls, route, server }: Way): bool
   return pod === undefined || secretFields.some((field) => valuesAt(pod, field).length > 0);
 }
 
-/** The first line of text, which is the title of a web page. Of a long line, the first clause; of JSON, the first field. */
+/** The first line of text, which is the title of a web page. Of a long line, the first clause and `…`; of JSON, the first field. */
 export function headlineOf(page: string): string {
-  const [, name, value] = /^[\s[]*\{\s*"([^"]+)":\s*"?([^"{[,}\s][^",}\n]*)/.exec(page) ?? [];
-  if (value) return clip(neutraliseLine(`${name}: ${value}`), longestAnswer);
+  const [, name, value, next] = /^[\s[]*\{\s*"([^"]+)":\s*"?([^"{[,}\s][^",}\n]*)["\s}]*(,?)/.exec(page) ?? [];
+  if (value) return clip(neutraliseLine(`${name}: ${value}${next ? '…' : ''}`), longestAnswer);
   const text = page.replace(/<(style|script)[^<]*|<[^>]*>?/g, '\n');
   const line = /.*[\p{L}\d].*/u.exec(text)?.[0].replace(/\s+/g, ' ').trim() ?? '';
   const clause = line.length > shortAnswer ? (/^.{6,}?(?=[:.,;] )/.exec(line)?.[0] ?? line) : line;
-  const isLong = clause.length > longestAnswer;
-  const words = isLong ? `${clause.slice(0, longestAnswer).replace(/ \S*$/, '')}…` : clause;
-  return clip(neutraliseLine(words), longestAnswer);
+  const words = clause.length > longestAnswer ? clause.slice(0, longestAnswer).replace(/ \S*$/, '') : clause;
+  return clip(neutraliseLine(words === line ? line : `${words}…`), longestAnswer);
+}
+
+/** A goal only knows that the page has this text somewhere. */
+export function fragmentOf(text: string): string {
+  const headline = headlineOf(text).replace(/…$/, '');
+  return headline && `…${headline}…`;
 }

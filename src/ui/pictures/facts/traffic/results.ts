@@ -2,15 +2,14 @@
 
 import { unseen } from '../../../../lessons/goals/goal-state.ts';
 import { hasFailed, isCommand, type Way } from '../../../../sim/cluster/observe/requests/ways.ts';
-import type { Input, World } from '../../../../sim/cluster/world.ts';
-import { isChange } from '../../../../sim/cluster/world.ts';
-import { text } from '../../../../sim/lib/fields.ts';
+import type { World } from '../../../../sim/cluster/world.ts';
 import { serviceNamed } from '../../subject/services.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { isBuilding } from '../objects/status.ts';
 import { withoutSecret } from '../secrets.ts';
+import { lastChangeUs } from './changes.ts';
 import { clientLinesOf } from './client-log.ts';
-import { answerOf, headlineOf } from './page.ts';
+import { answerOf, fragmentOf } from './page.ts';
 import {
   destinationOf,
   type Loss,
@@ -21,7 +20,6 @@ import {
   outcomeOf,
   recentWays,
   senderOf,
-  shownUs,
   textOfOutcome,
 } from './requests.ts';
 import { isRoute, isService, targetsOfUrl } from './routes.ts';
@@ -59,25 +57,6 @@ export function resultOf(subject: Subject, sender: Sender): Result | undefined {
   if (ofGoal.isWell && sender.client === undefined && real.request !== ofGoal.request) return real;
   // The visitors of an incident also read the page, so they may be unserved although the goal's request is answered.
   return isAlike || (sender.client === 'laptop' && !real.isWell) ? real : ofGoal;
-}
-
-/**
- * When the user has last changed the cluster, or the step has begun. It looks back only as far as requests are shown.
- * @param countsExec  for the target of a pod. A command in a container may change anything, but it is also how the user sends a request
- */
-export function lastChangeUs({ focus, world }: Subject, countsExec: (pod: string) => boolean): number {
-  const counts = (path: string) => {
-    const [, namespace, name] = /([^/]+)\/pods\/([^/]+)\/exec\b/.exec(path) ?? [];
-    return name === undefined || countsExec(`pod/${namespace}/${name}`);
-  };
-  const isOfCluster = (input: Input) =>
-    input.type === 'request'
-      ? counts(text(input.body, 'path'))
-      : input.type !== 'feed' && text(input, 'host') !== 'laptop';
-  const change = world.inputs.findLast(
-    ({ at, input, refused }) => at < world.now - shownUs || (!refused && isChange(input) && isOfCluster(input)),
-  );
-  return Math.max(change?.at ?? 0, focus?.stepBeganAtUs ?? 0);
 }
 
 /** Whether the cluster has changed since, so that the same request might end otherwise. */
@@ -154,7 +133,7 @@ function resultOfGoals(subject: Subject, { from, url, way }: Sender): Result | u
     if (status === 0) return { ...own, code: 0, word: isWell ? words.blocked : words.getsThrough };
     const code = isWell ? status : (state.outcome ?? 'fails');
     const page = isWell && predicate.kind === 'reach' ? (predicate.says ?? '') : '';
-    const answer = headlineOf(withoutSecret(world, page));
+    const answer = fragmentOf(withoutSecret(world, page));
     return {
       ...own,
       code,

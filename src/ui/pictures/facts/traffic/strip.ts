@@ -9,12 +9,14 @@ import {
 } from '../../../../sim/cluster/observe/requests/ways.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { Subject } from '../../subject/subject.ts';
-import { revisionOf } from '../pods/pod-of.ts';
-import type { Revision, Visit, Visitor } from '../thing.ts';
-import { type ClientLine, clientLinesOf } from './client-log.ts';
+import { revisionsOverTime } from '../pods/pod-of.ts';
+import type { Visit, Visitor } from '../thing.ts';
+import { changedAtUs } from './changes.ts';
+import { type ClientLine, clientLinesOf, failuresLoggedBy } from './client-log.ts';
 import { senderOf, shownUs } from './requests.ts';
+import { sharesOf } from './shares.ts';
 
-export type Strip = Pick<Visitor, 'count' | 'visits'>;
+export type Strip = Pick<Visitor, 'count' | 'shares' | 'totals' | 'visits'>;
 
 interface Request {
   readonly startUs: number;
@@ -97,7 +99,8 @@ export function stripBySecond(subject: Subject, from: string, client: string | u
   const periodUs = periodOf(lines.length > 0 ? lines.map(requestOfLine) : sent.map(requestOf));
   const ended = lines.length > 0 ? logged(lines, sent, periodUs) : sent.map(requestOf);
   const seconds = secondsOf([...ended, ...waitingOf(world, from, loop !== undefined)], periodUs, world.now);
-  return { visits: visitsOf(subject, seconds), count: secondOf(world.now) };
+  const failures = client === undefined ? 0 : failuresLoggedBy(world, client);
+  return stripOf(subject, seconds, secondOf(world.now), sent, failures);
 }
 
 /** The user's requests to the address that was called last. */
@@ -105,7 +108,37 @@ export function stripByRequest(subject: Subject, from: string, sinceUs: number):
   const sent = ofCommands(subject.world, from);
   const alike = sent.filter(({ address, at }) => at >= sinceUs && address === sent.at(-1)?.address);
   if (alike.length < shortestStrip) return noStrip;
-  return { visits: visitsOf(subject, alike.slice(-longestStrip).map(requestOf)), count: alike.length };
+  return stripOf(subject, alike.slice(-longestStrip).map(requestOf), alike.length, alike);
+}
+
+/** @param failures  by the client's own log */
+function stripOf(
+  subject: Subject,
+  cells: readonly (Request | undefined)[],
+  count: number,
+  sent: readonly SentRequest[],
+  failures = 0,
+): Strip {
+  const visitOf = visitReader(subject);
+  const visits = cells.map(visitOf);
+  const sinceUs = changedAtUs(subject.world, () => false, sent[0]?.at ?? subject.world.now);
+  // Until an answer follows the change, the shares stay as they were at the last answer.
+  const answered = sent.filter(({ isFailure, isLookup }) => !isFailure && !isLookup);
+  const recent = answered.filter(({ at }, index) => at >= sinceUs || index === answered.length - 1);
+  return {
+    visits,
+    count,
+    totals: totalsOf(sent, failures),
+    shares: sharesOf(recent.map(requestOf).map(visitOf), visits),
+  };
+}
+
+/** The kernel takes a wrong page for an answer, and only the client's log knows better. */
+function totalsOf(sent: readonly SentRequest[], failures: number): Visitor['totals'] {
+  // A look-up may still become a part of the request that follows it.
+  const { answered = 0, lost = 0 } = sent.at(sent.at(-1)?.isLookup ? -2 : -1)?.totals ?? {};
+  const wrongPages = Math.max(0, failures - lost);
+  return { answered: Math.max(0, answered - wrongPages), lost: lost + wrongPages };
 }
 
 function ofCommands({ kernel }: World, from: string): SentRequest[] {
@@ -181,14 +214,15 @@ function secondsOf(requests: readonly Request[], periodUs: number, nowUs: number
 }
 
 /** While the cause is secret, the pod that answered would give it away. */
-function visitsOf(subject: Subject, requests: readonly (Request | undefined)[]): Visit[] {
-  const revisions = new Map<string, Revision | undefined>();
-  return requests.map((request): Visit => {
-    const { outcome = 'silent', server } = request ?? {};
+function visitReader(subject: Subject): (request: Request | undefined) => Visit {
+  const servers = new Map<string, ReturnType<typeof revisionsOverTime>>();
+  return (request) => {
+    const { outcome = 'silent', server, startUs = 0 } = request ?? {};
     if (server === undefined || outcome === 'failed' || subject.focus?.isSecret) return { outcome };
-    if (!revisions.has(server)) revisions.set(server, revisionOf(subject, podOfProcess(server)));
-    return { outcome, revision: revisions.get(server) };
-  });
+    const revisionAt = servers.get(server) ?? revisionsOverTime(subject, podOfProcess(server));
+    servers.set(server, revisionAt);
+    return { outcome, revision: revisionAt(startUs) };
+  };
 }
 
 /** The processes of containers have the ids `HOST/NAMESPACE/POD/CONTAINER…`. */

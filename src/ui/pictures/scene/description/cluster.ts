@@ -32,6 +32,7 @@ import {
   statesOf,
   titleOf,
   titlesOf,
+  versionOf,
 } from './things.ts';
 
 /** A failure counts for this many cells of a strip. */
@@ -80,13 +81,13 @@ function visitorSentences(speaker: Speaker, visitor: Visitor, things: readonly T
   if (visits.length === 0) return [calling, ...(result === '' ? [] : [marked(speaker, visitor, `${name}: ${result}`)])];
   const revisions = visits
     .slice(-recentVisits)
-    .flatMap(({ revision }) => (revision?.hue === undefined ? [] : revision.number));
-  const numbers = [...new Set(revisions)].sort((a, b) => a - b).map(words.revision);
+    .flatMap(({ revision }) => (revision?.hue === undefined ? [] : versionOf(speaker, revision)));
+  const versions = [...new Set(revisions)].sort();
   const isFailing = isFault(visitor) && word !== '';
   // The pause of a visitor that is frozen or gone is no gap between two requests.
   const hasStopped = (visitor.health === 'warning' || visitor.isMissing) && visits.at(-1)?.outcome === 'silent';
   // Each request may get another page if several revisions answer, or if a page names its pod.
-  const isSteady = numbers.length < 2 && !things.some((each) => each.shape === 'pod' && answer.includes(each.name));
+  const isSteady = versions.length < 2 && !things.some((each) => each.shape === 'pod' && answer.includes(each.name));
   return [
     calling,
     ...visitSentences(
@@ -94,7 +95,7 @@ function visitorSentences(speaker: Speaker, visitor: Visitor, things: readonly T
       (hasStopped ? visits.slice(-1) : visits).map(({ outcome }) => outcome),
     ),
     ...(isFailing ? [`${name}: ${word}`] : []),
-    ...(numbers.length > 0 ? [words.answersFrom(listOf(speaker, numbers))] : []),
+    ...(versions.length > 0 ? [words.answersFrom(listOf(speaker, versions))] : []),
     ...(page && isSteady && !isFailing ? [`${name}: ${page}`] : []),
   ];
 }

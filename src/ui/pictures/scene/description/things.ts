@@ -7,6 +7,7 @@ import {
   type Owner,
   type Pod,
   type Pods,
+  type Revision,
   type State,
   type Thing,
 } from '../../facts/thing.ts';
@@ -185,17 +186,19 @@ export function podsIn(speaker: Speaker, box: string, pods: Pods, nameOf = (pod:
   return [...ofNamed, ...ofCounted];
 }
 
+/** `version 2.0`, `revision 2` */
+export function versionOf({ words }: Speaker, { image, name }: Revision): string {
+  return image === '' ? name : words.version(name);
+}
+
 /** A Deployment's ReplicaSets are named only while there are several. */
 export function ownerSentences(speaker: Speaker, owner: Owner): string[] {
-  const { words } = speaker;
   const title = titleOf(owner);
   const boxOf = (inner: Owner) => {
     const { revision } = inner;
     if (inner.kind !== 'ReplicaSet' || !revision)
       return inner.kind === 'ReplicaSet' && owner.owners.length === 1 ? title : titleOf(inner);
-    return owner.owners.length === 1
-      ? title
-      : `${title}, ${words.revision(revision.number)}${revision.tag && ` (${revision.tag})`}`;
+    return owner.owners.length === 1 ? title : `${title}, ${versionOf(speaker, revision)}`;
   };
   const pods = [...owner.owners, owner].flatMap((each) => each.pods.listed);
   // Its pods say what is wrong with it, and have the containers that it asks for.

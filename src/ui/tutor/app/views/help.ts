@@ -38,7 +38,7 @@ const legend: readonly (readonly [sign: string, meaning: keyof Text['help']['sig
   [glyphs.unrevealed, 'unrevealed', 'unrevealed'],
   ['◆', 'leader', 'good'],
   [STRIP_SIGNS.ok, 'answered', 'good'],
-  ['#2', 'revision', 'unrevealed'],
+  ['◆ ★ ▼', 'revision', 'unrevealed'],
   ['─▸', 'wire', 'unrevealed'],
   ['╌▸', 'staleWire', 'warning'],
   [goalSigns.kept, 'kept', 'warning'],

@@ -6,7 +6,7 @@ import { cardPiece } from '../shapes/card.ts';
 import type { Context } from '../shapes/context.ts';
 import { apart, flow, loose, nothing, type Piece, row, stack, text, within } from '../shapes/piece.ts';
 import { visitorPiece, visitPiece } from '../shapes/visitor.ts';
-import { drawingWords } from '../shapes/words.ts';
+import { pageSceneWords } from '../../words/scene-words.ts';
 import { isPointedAt, type NodeContext } from './form.ts';
 import { partPiece } from './nodes.ts';
 import { byNodeWords } from './words.ts';
@@ -54,7 +54,7 @@ export function objectsPiece(
       : objects.slice(0, mostObjects[context.form]);
   const left = objects.length - shown.length + furtherCount;
   const more =
-    left > 0 && shown.length > 0 ? loose('more objects', text(drawingWords[language].more(left), 'text')) : nothing;
+    left > 0 && shown.length > 0 ? loose('more objects', text(pageSceneWords[language].more(left), 'text')) : nothing;
   return flow([...shown.map((thing) => cardPiece(context, thing)), more], width, [8, 6]);
 }
 
@@ -70,9 +70,9 @@ function callerPiece(context: NodeContext, visitor: Visitor): Piece {
 }
 
 /** A strip that the last row of a room can read. */
-export function wideStripPiece(context: Context, { name, visits }: Visitor, width: number): Piece {
+export function wideStripPiece(context: Context, { name, totals, visits }: Visitor, width: number): Piece {
   const { language } = context.scene;
-  const words = drawingWords[language];
+  const words = pageSceneWords[language];
   const [size, font] =
     width < 480 ? ([12, 'text'] as const) : width < 700 ? ([18, 'medium'] as const) : ([22, 'large'] as const);
   const title = width < 480 ? nothing : text(name, font, { most: width / 5 });
@@ -86,12 +86,11 @@ export function wideStripPiece(context: Context, { name, visits }: Visitor, widt
       ],
       10,
     );
-  const tallyWidth = tallyOf(99, 99).width;
+  const { answered = 0, lost = 0 } = totals ?? {};
+  const tallyWidth = tallyOf(Math.max(9_999, answered), Math.max(99, lost)).width;
   const room = width - title.width - tallyWidth - 16;
   const shown = visits.slice(-Math.max(1, Math.floor(room / (size + 3))));
   const cells = shown.map((visit) => visitPiece(visit, { width: size, height: size }, size < 18 ? 'code' : 'title'));
-  const lost = shown.filter(({ outcome }) => outcome === 'failed').length;
-  const answered = shown.filter(({ outcome }) => outcome === 'answered' || outcome === 'slow').length;
   const tally = within(tallyOf(answered, lost, shown.at(-1)?.outcome === 'silent'), { width: tallyWidth }, 1);
   return loose('strip', apart(row([title, within(row(cells, 3), { width: room }, 1)], 8), tally, width, 8));
 }

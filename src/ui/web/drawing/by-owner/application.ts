@@ -40,7 +40,7 @@ export function applicationPiece(context: OwnerContext, group: Group, width: num
   if (isDown) return stack([start, downwards(context, group, services, width)], isFolded ? foldDrop : 8, 0);
   const tiers = tiersOf(context, group, width, gap, isAlone && group.entrance.length === 0);
   const [first] = group.visitors;
-  const tally = first && !isTight ? loose(`tally ${first.key}`, tallyPiece(context, first.visits)) : nothing;
+  const tally = first && !isTight ? loose(`tally ${first.key}`, tallyPiece(context, first)) : nothing;
   const parts = { start, services, tiers, tally, gap, drop: isTight ? 18 : 38 };
   // A route that chooses between Services stands above them.
   const routed = context.scene.links.filter(({ from }) => from === group.entrance.at(-1)?.key);

@@ -6,7 +6,7 @@ import { type BoxOptions, boxPiece, marginOf } from '../shapes/card.ts';
 import type { Context } from '../shapes/context.ts';
 import { flow, loose, nothing, type Piece, row, space, stack, text } from '../shapes/piece.ts';
 import { visitorPiece } from '../shapes/visitor.ts';
-import { drawingWords } from '../shapes/words.ts';
+import { pageSceneWords } from '../../words/scene-words.ts';
 import { applicationPiece } from './application.ts';
 import { type Form, formsOf, type OwnerContext } from './form.ts';
 
@@ -32,7 +32,7 @@ export function groupsPiece(context: Context, groups: readonly Group[], scene: B
       for (let columns = 1; columns <= Math.min(shown.length, mostColumns); columns++) {
         piece = inColumns({ ...context, scene, form }, shown, columns, room);
         const left = tiersIn(scene.groups) - tiersIn(shown);
-        const more = left > 0 ? text(drawingWords[context.scene.language].more(left), 'text') : nothing;
+        const more = left > 0 ? text(pageSceneWords[context.scene.language].more(left), 'text') : nothing;
         piece = stack([piece, loose('more tiers', more)], 2);
         if (piece.width <= room.width && piece.height <= room.height) return piece;
       }

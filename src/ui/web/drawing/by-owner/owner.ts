@@ -9,7 +9,6 @@ import { controlsPiece } from '../shapes/controls.ts';
 import { detailsPiece } from '../shapes/details.ts';
 import { enclosed, type Piece, padded, paragraph, row, stack, text, within } from '../shapes/piece.ts';
 import { podsPiece, roomForPods } from '../shapes/pod.ts';
-import { drawingWords } from '../shapes/words.ts';
 import type { OwnerContext } from './form.ts';
 
 export interface OwnerRoom {
@@ -83,19 +82,14 @@ function innerOwners(context: Context, owners: readonly Owner[], room: OwnerRoom
   );
 }
 
-/** A ReplicaSet is known by its revision and its image, and a Job by its name. */
+/** A ReplicaSet is known by its version, and a Job by its name. */
 function innerOwner(context: Context, owner: Owner, room: OwnerRoom, height = 0): Piece {
   const { kind, name, revision } = owner;
-  const { isTight, scene } = context;
   const hue = hueOf(revision);
   const inner = { ...room, most: room.most - 2 * marginOf(context) };
   const corner = countPiece(context, owner);
   const most = Math.max(90, inner.most - corner.width - 12);
-  const which = !revision
-    ? name
-    : isTight
-      ? `#${revision.number}`
-      : `· ${drawingWords[scene.language].revision(revision.number)}`;
+  const which = revision ? `· ${revision.image || revision.name}` : name;
   const title = stack(
     [paragraph(`${kind} ${which}`, 'text', { most, looks: 'name' }, 0), ownDetails(context, owner, most)],
     1,
@@ -108,7 +102,11 @@ function innerOwner(context: Context, owner: Owner, room: OwnerRoom, height = 0)
 /** Of its containers, a workload shows the images. */
 function ownDetails(context: Context, owner: Owner, most: number): Piece {
   const isShown = !context.isTight || context.level.details.includes('container');
-  const images = owner.details.filter(({ kind }) => isShown && kind === 'container').slice(0, 2);
+  const isInTitle = (image: string) =>
+    owner.kind === 'ReplicaSet' && image.replace(/.*\//, '') === owner.revision?.image;
+  const images = owner.details
+    .filter(({ kind, value }) => isShown && kind === 'container' && !isInTitle(value))
+    .slice(0, 2);
   const others = { ...owner, details: owner.details.filter(({ kind }) => kind !== 'container') };
   const options = { most: Math.max(most, 160), looks: `strong ${hueOf(owner.revision) || 'quiet'}` };
   return stack(

@@ -18,7 +18,7 @@ import {
   stack,
   text,
 } from './piece.ts';
-import { drawingWords } from './words.ts';
+import { pageSceneWords } from '../../words/scene-words.ts';
 
 const gaugeHeight = 6;
 /** The gauges of an autoscaler are equally long, and so are those of its pods. */
@@ -37,7 +37,7 @@ export function detailsPiece(context: Context, thing: Thing, most: number, align
       isFirstOfKind: shown[index - 1]?.kind !== detail.kind,
     }),
   );
-  const more = leftOut > 0 ? text(drawingWords[context.scene.language].more(leftOut), 'text') : nothing;
+  const more = leftOut > 0 ? text(pageSceneWords[context.scene.language].more(leftOut), 'text') : nothing;
   return stack([...pieces, more], 3, thing.shape === 'file' ? 0 : alignment);
 }
 

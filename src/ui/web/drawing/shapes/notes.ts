@@ -6,7 +6,7 @@ import { contains, type Rectangle, type Shape, type Size } from '../../frame/dra
 import type { Context } from './context.ts';
 import { enclosed, nothing, type Piece, type Placed, padded, paragraph, placed, stack } from './piece.ts';
 import { shapeAt } from './wires.ts';
-import { drawingWords } from './words.ts';
+import { pageSceneWords } from '../../words/scene-words.ts';
 
 const gap = 8;
 const widestBeside = 210;
@@ -24,7 +24,7 @@ export function notePiece({ scene }: Context, note: Note, most: number, subject 
     { most: inner, tone: isSentence ? undefined : health },
     0.5,
   );
-  const before = was ? paragraph(drawingWords[scene.language].was(was), 'text', { most: inner }, 0.5) : nothing;
+  const before = was ? paragraph(pageSceneWords[scene.language].was(was), 'text', { most: inner }, 0.5) : nothing;
   const key = `note ${moment} ${at ?? text}`;
   return enclosed(padded(stack([lines, before], 1), 10, moment === 'fact' ? 0 : 5), {
     key,

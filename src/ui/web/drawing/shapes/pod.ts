@@ -103,11 +103,11 @@ function facePiece(context: Context, pod: Pod, hasName: boolean): Piece {
   const pods = formOf(context);
   const font = pods === 'large' ? 'large' : 'title';
   const isRevised = revision?.hue !== undefined && !isFault(pod) && lifecycle !== 'wanted';
-  // A tag such as `1.0` beside another pod's `#1` would be taken for the same revision.
+  // Either all pods have the name of their version, or all have its sign.
   const fits = (each: Pod) =>
-    each.revision?.hue === undefined || widthOf(each.revision.tag, font) <= tiles[pods].width - 10;
-  const isTagShown = isRevised && revision.tag !== '' && [pod, ...(context.comparedPods ?? [])].every(fits);
-  const mark = isTagShown ? revision.tag : isRevised ? `${hasName ? '#' : ''}${revision.number}` : signOf(pod);
+    each.revision?.hue === undefined || widthOf(each.revision.name, font) <= tiles[pods].width - 10;
+  const isNamed = isRevised && [pod, ...(context.comparedPods ?? [])].every(fits);
+  const mark = isNamed ? revision.name : isRevised ? revision.sign : signOf(pod);
   return stack([text(mark, font, { looks: 'face' }), hasName ? text(name, 'code', { looks: 'face' }) : nothing], -2);
 }
 

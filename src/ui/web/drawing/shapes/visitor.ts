@@ -1,7 +1,9 @@
 /** The visitor is a small browser window: its address, the page that it got, and a strip of its latest requests. */
 
+import { STRIP_SIGNS } from '../../../../lessons/texts/strip-block.ts';
 import { isTrouble, type Visit, type Visitor } from '../../../pictures/facts/thing.ts';
 import { levelOfVisitors } from '../../../pictures/scene/levels.ts';
+import { textOfShare } from '../../../pictures/scene/shares.ts';
 import { type Font, type Size, stateWords, widthOf } from '../../frame/drawing.ts';
 import { type Context, hueOf, outlineOf } from './context.ts';
 import { buttonsPiece, controlsPiece } from './controls.ts';
@@ -21,7 +23,7 @@ import {
   text,
   within,
 } from './piece.ts';
-import { drawingWords } from './words.ts';
+import { pageSceneWords } from '../../words/scene-words.ts';
 
 const cell = { width: 11, height: 14 };
 const cellGap = 2;
@@ -70,24 +72,23 @@ function stripPiece(visits: readonly Visit[], width: number): Piece {
   );
 }
 
-/** A cell of a strip has the number of its revision or a sign, so that its colour is not needed. */
+/** A cell of a strip has a sign, so that its colour is not needed. The cell itself is the square of a plain answer. */
 export function visitPiece({ outcome, revision }: Visit, size: Size, font: Font): Piece {
   const hue = outcome === 'answered' ? hueOf(revision) : '';
-  const number = hue === '' ? '' : String((revision?.number ?? 0) % 10);
-  const sign = { answered: number, failed: '✗', slow: '▲', silent: '' }[outcome];
+  const version = revision && (hue !== '' || revision.sign !== STRIP_SIGNS.ok) ? revision.sign : '';
+  const sign = { answered: version, failed: '✗', slow: '▲', silent: '' }[outcome];
   return onChip(within(text(sign, font, { looks: 'on-visit' }), size), 'visit', `${outcome} ${hue}`);
 }
 
-/** `15 answered, 0 lost` */
-export function tallyPiece({ scene }: Context, visits: readonly Visit[]): Piece {
-  if (visits.length === 0) return nothing;
-  const words = drawingWords[scene.language];
-  const countOf = (outcome: Visit['outcome']) => visits.filter((visit) => visit.outcome === outcome).length;
-  const [answered, slow, lost] = [countOf('answered'), countOf('slow'), countOf('failed')];
+/** `15 answered`, `0 lost`, and below them `■ 1.0 80 %` for each version. */
+export function tallyPiece({ scene }: Context, { shares = [], totals }: Visitor): Piece {
+  if (!totals) return nothing;
+  const words = pageSceneWords[scene.language];
+  const { answered, lost } = totals;
   const lines = [
     text(words.answered(answered), 'title', { tone: answered > 0 ? 'good' : 'off' }),
-    slow > 0 ? text(words.slow(slow), 'title', { tone: 'warning' }) : nothing,
     text(words.lost(lost), lost > 0 ? 'title' : 'text', { tone: lost > 0 ? 'broken' : undefined }),
+    ...shares.map((share) => text(textOfShare(share), 'text', { most: 160, looks: `strong ${hueOf(share.revision)}` })),
   ];
   return stack(lines, 1, 0);
 }

@@ -210,7 +210,7 @@ function drawObjects({ scene, sheet }: Sketch, area: Area): void {
       health === 'unrevealed' ? '' : signOfThing(object),
       hasKinds ? kind : '',
       name,
-      revisionNumberOf(object, scene),
+      versionSignOf(object, scene),
     ]
       .filter(Boolean)
       .join(' ');
@@ -219,10 +219,10 @@ function drawObjects({ scene, sheet }: Sketch, area: Area): void {
   }
 }
 
-/** Of two workloads behind one Service, each has the number that its pods and their answers have. */
-function revisionNumberOf({ kind, name }: Thing, { nodes }: ByNodeScene): string {
+/** Of two workloads behind one Service, each has the sign that its pods and their answers have. */
+function versionSignOf({ kind, name }: Thing, { nodes }: ByNodeScene): string {
   const own =
     kind === 'Deployment' ? nodes.flatMap(({ pods }) => pods.listed.filter(({ group }) => group === name)) : [];
-  const [only, other] = new Set(own.map(({ revision }) => (revision?.hue === undefined ? '' : `#${revision.number}`)));
+  const [only, other] = new Set(own.map(({ revision }) => (revision?.hue === undefined ? '' : revision.sign)));
   return other === undefined ? (only ?? '') : '';
 }

@@ -149,23 +149,22 @@ export function drawPod({ scene, sheet }: Sketch, pod: Pod, area: Area, caption 
   if (hasRevisionRow) {
     const row = { x: area.x + 1, y: area.y + Math.floor((area.height - 1) / 2) - 1, width: area.width - 2 };
     const style = isSolid && hue === undefined ? labelStyleOf(look) : styleOfRevision(revision, isSolid);
-    const number = `#${revision.number}`;
-    writeCentred(sheet, row, style ?? 'dim', `${number} ${revision.tag}`.trim(), number);
+    writeCentred(sheet, row, style ?? 'dim', `${revision.sign} ${revision.name}`, revision.sign);
   }
   if (!needsGap || !isSolid || area.height < 2) return;
   const style = hue === undefined ? stateStyles[look.health] : styleOfRevision(revision);
   sheet.write(area.x, area.y + area.height - 1, '▀'.repeat(area.width), style);
 }
 
-/** @returns the longest first. The number of a revision stays when the name goes. */
+/** @returns the longest first. The sign of a revision stays when the name goes. */
 function textsOf({ group, health, lifecycle, name, revision }: Pod, caption: string, hasRevision: boolean): string[] {
   const sign = podSigns[lifecycle === 'gone' && health === 'broken' ? 'failing' : lifecycle];
-  const number = hasRevision && revision?.hue !== undefined ? `#${revision.number}` : '';
+  const version = hasRevision && revision?.hue !== undefined ? revision.sign : '';
   const names = group === '' ? [name] : [`${group}-…${name}`, name];
-  const shortest = number !== '' && lifecycle === 'ready' ? [number, String((revision?.number ?? 0) % 10)] : [sign];
+  const shortest = version !== '' && lifecycle === 'ready' ? [version] : [sign];
   const forms = [
-    ...[caption, ''].flatMap((words) => names.map((each) => [sign, each, number, words])),
-    number === '' ? [name] : [sign, number],
+    ...[caption, ''].flatMap((words) => names.map((each) => [sign, each, version, words])),
+    version === '' ? [name] : [sign, version],
   ];
   return [...forms.map((form) => form.filter(Boolean).join(' ')), ...shortest];
 }

@@ -1,4 +1,4 @@
-/** Draws a visitor's requests as a strip: a cell for each second, the newest at the right, and how many of these were lost. */
+/** Draws a visitor's requests as a strip: a cell for each second, the newest at the right, and how many of all its requests were answered and lost. */
 
 import type { Visit, Visitor } from '../../../../pictures/facts/thing.ts';
 import type { ByNodeScene } from '../../../../pictures/scene/cluster-scene.ts';
@@ -6,13 +6,15 @@ import { cells, clip, neutraliseLine } from '../../../../words/line.ts';
 import type { PaneSize } from '../../../pane.ts';
 import type { Theme } from '../../../theme.ts';
 import { styleOfRevision } from '../../parts/look.ts';
-import { tickEvery } from '../../parts/visitor.ts';
 import { wordsIn } from '../words.ts';
 
-/** The signs of an answer, of every tenth answer, and of silence, and whether the row has the numbers of revisions. */
-type Signs = readonly [answer: string, tick: string, gap: string, hasNumbers: boolean];
+/** The signs of an answer, of every tenth answer, and of silence, and whether the row has the signs of versions. */
+type Signs = readonly [answer: string, tick: string, gap: string, hasVersions: boolean];
 
-const onlyRow: Signs = ['■', '▪', '·', true];
+/** Every so many answers are lower, so that a strip of blocks can be seen to move. */
+const tickEvery = 10;
+
+const onlyRow: Signs = ['■', '■', '·', true];
 const upperRow: Signs = ['█', '▄', ' ', true];
 const lowerRow: Signs = ['▀', '▀', '·', false];
 
@@ -27,15 +29,15 @@ export function drawStrip(scene: ByNodeScene, { width, height }: PaneSize, theme
   if (!sender || height < 1) return [];
   const words = wordsIn[scene.language];
   const title = clip(neutraliseLine(sender.name), Math.floor(width / 6));
-  const labelWidth = cells(`${words.answered(99)} ${words.lost(99)}`);
+  const { answered = 0, lost: lostCount = 0 } = sender.totals ?? {};
+  const labelWidth = cells(`${words.answered(Math.max(9_999, answered))} ${words.lost(Math.max(999, lostCount))}`);
   const room = Math.max(1, width - cells(title) - labelWidth - 2);
   const shown = sender.visits.slice(-room);
-  const countOf = (...outcomes: Visit['outcome'][]) => shown.filter(({ outcome }) => outcomes.includes(outcome)).length;
   const state =
     shown.at(-1)?.outcome === 'silent'
       ? theme.paint('caution', words.silent)
-      : theme.paint('good', words.answered(countOf('answered', 'slow')));
-  const lost = theme.paint('failure', countOf('failed') > 0 ? words.lost(countOf('failed')) : '');
+      : theme.paint('good', words.answered(answered));
+  const lost = theme.paint('failure', lostCount > 0 ? words.lost(lostCount) : '');
   const row = (start: string, signs: Signs, counts: readonly string[]) => {
     const isTick = (index: number) => (sender.count - shown.length + index) % tickEvery === 0;
     const marks = shown.map((visit, index) => cellOf(visit, signs, isTick(index), theme));
@@ -49,11 +51,12 @@ export function drawStrip(scene: ByNodeScene, { width, height }: PaneSize, theme
 }
 
 function cellOf({ outcome, revision }: Visit, signs: Signs, isTick: boolean, theme: Theme): string {
-  const [answer, tick, gap, hasNumbers] = signs;
+  const [answer, tick, gap, hasVersions] = signs;
   if (outcome === 'failed') return theme.paint('failure', '✗');
   if (outcome === 'silent') return theme.paint('warn', gap);
   if (outcome === 'slow') return theme.paint('warn', '▲');
-  const hue = styleOfRevision(revision, hasNumbers);
-  if (hue) return theme.paint(hue, hasNumbers ? String((revision?.number ?? 0) % 10) : answer);
+  const hue = styleOfRevision(revision, hasVersions);
+  if (hue) return theme.paint(hue, hasVersions && revision ? revision.sign : answer);
+  if (signs === onlyRow && revision) return theme.paint('good', revision.sign);
   return theme.paint('good', isTick ? tick : answer);
 }

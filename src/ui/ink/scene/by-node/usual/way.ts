@@ -48,7 +48,8 @@ export function wayOf(brush: NodeBrush, width: number, centre: number): Way {
   const name = visitor ? separated([visitorName(visitor, brush), controlsOn(visitor, brush)]) : [];
   const hasStrip = visitor !== undefined && visitor.visits.length > 0;
   // A visitor without a strip has only its answer to show how it fares.
-  const own = visitor && !hasStrip ? separated([name, answerOf(visitor, Math.floor(width / 3))]) : name;
+  const own =
+    visitor && !hasStrip ? separated([name, answerOf(visitor, Math.floor(width / 4), brush.scene.language)]) : name;
   // The strip needs the room more than the word of a Service that is well.
   const quiet = whole.map((thing) =>
     hasStrip && width < wordsFrom && !isTrouble(thing) ? { ...thing, word: '' } : thing,
@@ -67,7 +68,7 @@ export function wayOf(brush: NodeBrush, width: number, centre: number): Way {
     const start = hasStrip
       ? separated([own, filler, called])
       : [...own, span(visitor ? '  ' : ''), ...filler, ...called];
-    const answer = hasStrip ? answerOf(visitor, width - widthOf(start) - 2) : [];
+    const answer = hasStrip ? answerOf(visitor, width - widthOf(start) - 2, brush.scene.language) : [];
     return { phrase: separated([start, answer], span('  ')), door: widthOf(start) - half };
   }
   return { phrase: firstThatFits([name], width), door: centre };
