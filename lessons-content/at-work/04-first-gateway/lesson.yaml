@@ -51,7 +51,7 @@ goals:
     and:
       - succeeds: >-
           ! kubectl logs visitor | grep -q failed ||
-          found 'One has failed. Type undo until the Ingress is back.' 'Falló una. Escribe deshacer hasta que vuelva el Ingress.'
+          found 'Requests have failed. Type undo until the Ingress is back.' 'Han fallado peticiones. Escribe deshacer hasta que vuelva el Ingress.'
       - { log: { pods: default/visitor, has: Cafe Luna, within: 2s } }
     stableFor: 4s
   accepted:
@@ -64,7 +64,7 @@ goals:
     and:
       - succeeds: >-
           ! kubectl logs -n bakery customer | grep -q failed ||
-          found 'One has failed. Type undo until the Ingress is back.' 'Falló una. Escribe deshacer hasta que vuelva el Ingress.'
+          found 'Requests have failed. Type undo until the Ingress is back.' 'Han fallado peticiones. Escribe deshacer hasta que vuelva el Ingress.'
       - { log: { pods: bakery/customer, has: "Sam's cakes", within: 2s } }
     stableFor: 4s
 hints:

@@ -25,7 +25,7 @@ steps:
   - { id: warn }
   - id: warned
     controls: [{ at: deployment/web, en: Restart, es: Reiniciar, run: kubectl rollout restart deployment web }]
-  - { id: preview, controls: [], ask: { options: [stopped, stay, label], answer: stay, observeAt: enforce, shownBy: [Running] } }
+  - { id: preview, controls: [], ask: { options: [stopped, stay, label], answer: stay, observeAt: enforce, shownBy: ["toolbox 1/1 Running"] } }
   - { id: enforce }
   - { id: bare, ask: { options: [error, pending, none], answer: none, observeAt: restart, shownBy: ["1 0 0"] } }
   - { id: restart }

@@ -203,16 +203,16 @@ describe('a visitor', { timeout: 60_000 }, () => {
     const lesson = lessonOf(['stage'], [], requests ? { requests } : {});
     const strip = async (cells: number) => stripOf((await look(lesson)).visitor, cells);
     await run(30, web, expose, pod('visitor', loop('10.96.0.80', 3, 8)));
-    expect(await strip(10)).toBe('1111111111');
+    expect(await strip(10)).toBe('■■■■■■■■■■');
     await run(12, 'ssh node-1 pkill -STOP -f while');
     expect((await look(lesson)).visitor).toMatchObject({ word: 'frozen', answer: '' });
     await run(15, 'ssh node-1 pkill -CONT -f while');
-    expect(await strip(30)).toMatch(/^1+\.{8,12}1+$/);
+    expect(await strip(30)).toMatch(/^■+\.{8,12}■+$/);
     await run(7, 'ssh node-1 iptables -I FORWARD -p tcp --dport 80 -j DROP');
-    expect(await strip(10)).toMatch(/^1+x+$/);
+    expect(await strip(10)).toMatch(/^■+x+$/);
     expect((await look(lesson)).visitor?.health).toBe('broken');
     await run(12);
-    expect(await strip(25)).toMatch(/^1+x+$/);
+    expect(await strip(25)).toMatch(/^■+x+$/);
     await run(20, 'fault inject power node-1');
     expect((await look(lesson)).visitor).toMatchObject({ isMissing: true, word: 'no power' });
     expect(await strip(4)).toBe('....');
@@ -299,6 +299,8 @@ describe('the way of a request', { timeout: 60_000 }, () => {
     );
     expect((await look()).wires).not.toContain('shop → web');
     expect(rowsOf((await look()).thing('ingress/shop'))?.[0]).toBe('shop.example/ web no port 80');
+    await run(3, 'kubectl create ingress exact --rule=exact.example/=web:81');
+    expect(rowsOf((await look()).thing('ingress/exact'))?.[0]).toBe('only exact.example/ web');
   });
 
   test('passes the route that has served it, and a Gateway says whose routes it admits', async () => {

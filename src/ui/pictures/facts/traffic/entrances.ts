@@ -163,7 +163,8 @@ function detailsOfRoute({ language, world }: Subject, route: KubeObject, callers
     ['', partsOfUrl(visitor.request).host].includes(rule.host) &&
     [targetOf(route), rule.service].every((stop) => way.includes(stop));
   const rules = all.map((rule): Detail => {
-    const name = neutraliseLine(`${rule.host}${rule.path}` || '*');
+    const address = neutraliseLine(`${rule.host}${rule.path}` || '*');
+    const name = rule.isExact ? trafficWords[language].exactly(address) : address;
     const fault = faultOfRule(world, rule, trafficWords[language]);
     const word = fault ?? (rule.share < 1 ? `${Math.round(rule.share * 100)}%` : undefined);
     const isTaken = all.length > 1 && callers.some((caller) => matches(rule, caller));

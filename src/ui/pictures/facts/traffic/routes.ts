@@ -11,6 +11,8 @@ export interface RouteRule {
   readonly host: string;
   /** Empty for the default backend. */
   readonly path: string;
+  /** It matches only this path, and none below it. */
+  readonly isExact: boolean;
   readonly service: string;
   /** A number or a name. */
   readonly port: string;
@@ -36,17 +38,23 @@ export function rulesOf(route: KubeObject): RouteRule[] {
 }
 
 function rulesOfIngress(ingress: KubeObject): RouteRule[] {
-  const ruleTo = (backend: unknown, host: string, path: string): RouteRule[] =>
+  const ruleTo = (backend: unknown, host: string, path: string, isExact = false): RouteRule[] =>
     valuesAt(backend, 'service').map((service) => ({
       host,
       path,
+      isExact,
       service: `service/${ingress.metadata.namespace}/${textAt(service, 'name')}`,
       port: textAt(service, 'port.number') || textAt(service, 'port.name'),
       share: 1,
     }));
   const listed = valuesAt(ingress, 'spec.rules').flatMap((rule) =>
     valuesAt(rule, 'http.paths').flatMap((path) =>
-      ruleTo(valuesAt(path, 'backend')[0], textAt(rule, 'host'), textAt(path, 'path') || '/'),
+      ruleTo(
+        valuesAt(path, 'backend')[0],
+        textAt(rule, 'host'),
+        textAt(path, 'path') || '/',
+        textAt(path, 'pathType') === 'Exact',
+      ),
     ),
   );
   return [...listed, ...ruleTo(valuesAt(ingress, 'spec.defaultBackend')[0], '', '')];
@@ -59,11 +67,16 @@ function rulesOfHttpRoute(route: KubeObject): RouteRule[] {
     const backends = valuesAt(rule, 'backendRefs');
     const total = backends.reduce((sum: number, backend) => sum + weightOf(backend), 0);
     const paths = new Set(textsAt(rule, 'matches.path.value'));
+    const isExact = (path: string) =>
+      valuesAt(rule, 'matches.path').every(
+        (match) => textAt(match, 'value') !== path || textAt(match, 'type') === 'Exact',
+      );
     return (hosts.length > 0 ? hosts : ['']).flatMap((host) =>
       [...(paths.size > 0 ? paths : ['/'])].flatMap((path) =>
         backends.map((backend) => ({
           host,
           path,
+          isExact: paths.size > 0 && isExact(path),
           service: `service/${textAt(backend, 'namespace') || route.metadata.namespace}/${textAt(backend, 'name')}`,
           port: textAt(backend, 'port'),
           share: total > 0 ? weightOf(backend) / total : 0,
@@ -137,7 +150,7 @@ export function routesIn(world: World): KubeObject[] {
 export function targetsThrough(route: KubeObject, host: string, path: string): string[] {
   const rules = rulesOf(route).filter((rule) => rule.host === host || rule.host === '' || rule.host.startsWith('*'));
   const [best = rules[0]] = rules
-    .filter((rule) => path.startsWith(rule.path))
-    .sort((a, b) => b.path.length - a.path.length || b.share - a.share);
+    .filter((rule) => (rule.isExact ? path === rule.path : path.startsWith(rule.path)))
+    .sort((a, b) => b.path.length - a.path.length || Number(b.isExact) - Number(a.isExact) || b.share - a.share);
   return [...gatewaysOf(route).slice(0, 1), targetOf(route), ...(best ? [best.service] : [])];
 }

@@ -22,6 +22,7 @@ const english = {
   // Routes
   not: (condition: string) => `not ${condition}`,
   without: (name: string) => `no ${name}`,
+  exactly: (address: string) => `only ${address}`,
   noService: 'no such Service',
   noPort: (port: string) => `no port ${port}`,
   // Gateways
@@ -70,6 +71,7 @@ const spanish: TrafficWords = {
   otherAddress: 'tiene otra IP',
   not: (condition) => `sin ${condition}`,
   without: (name) => `sin ${name}`,
+  exactly: (address) => `solo ${address}`,
   noService: 'no existe el Service',
   noPort: (port) => `sin puerto ${port}`,
   notAllowed: 'no admitida',

@@ -2,11 +2,11 @@
 
 import type { Visitor } from '../../../pictures/facts/thing.ts';
 import type { ByNodeScene } from '../../../pictures/scene/cluster-scene.ts';
+import { pageSceneWords } from '../../words/scene-words.ts';
 import { cardPiece } from '../shapes/card.ts';
 import type { Context } from '../shapes/context.ts';
 import { apart, flow, loose, nothing, type Piece, row, stack, text, within } from '../shapes/piece.ts';
 import { visitorPiece, visitPiece } from '../shapes/visitor.ts';
-import { pageSceneWords } from '../../words/scene-words.ts';
 import { isPointedAt, type NodeContext } from './form.ts';
 import { partPiece } from './nodes.ts';
 import { byNodeWords } from './words.ts';

@@ -2,11 +2,11 @@
 import { allPodsOf } from '../../../pictures/scene/by-owner/members.ts';
 import type { ByOwnerScene, Group, Tier } from '../../../pictures/scene/cluster-scene.ts';
 import type { Size } from '../../frame/drawing.ts';
+import { pageSceneWords } from '../../words/scene-words.ts';
 import { type BoxOptions, boxPiece, marginOf } from '../shapes/card.ts';
 import type { Context } from '../shapes/context.ts';
 import { flow, loose, nothing, type Piece, row, space, stack, text } from '../shapes/piece.ts';
 import { visitorPiece } from '../shapes/visitor.ts';
-import { pageSceneWords } from '../../words/scene-words.ts';
 import { applicationPiece } from './application.ts';
 import { type Form, formsOf, type OwnerContext } from './form.ts';
 

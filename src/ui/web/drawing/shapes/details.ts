@@ -4,6 +4,7 @@ import { type Detail, isTrouble, type State, type Thing } from '../../../picture
 import { textOfDetail } from '../../../pictures/scene/detail-text.ts';
 import { detailsAt } from '../../../pictures/scene/levels.ts';
 import { stateWords } from '../../frame/drawing.ts';
+import { pageSceneWords } from '../../words/scene-words.ts';
 import type { Context } from './context.ts';
 import {
   type Alignment,
@@ -18,7 +19,6 @@ import {
   stack,
   text,
 } from './piece.ts';
-import { pageSceneWords } from '../../words/scene-words.ts';
 
 const gaugeHeight = 6;
 /** The gauges of an autoscaler are equally long, and so are those of its pods. */

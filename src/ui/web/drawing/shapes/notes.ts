@@ -3,10 +3,10 @@
 import type { Note } from '../../../pictures/scene/cluster-scene.ts';
 import { signOfNote } from '../../../pictures/scene/signs.ts';
 import { contains, type Rectangle, type Shape, type Size } from '../../frame/drawing.ts';
+import { pageSceneWords } from '../../words/scene-words.ts';
 import type { Context } from './context.ts';
 import { enclosed, nothing, type Piece, type Placed, padded, paragraph, placed, stack } from './piece.ts';
 import { shapeAt } from './wires.ts';
-import { pageSceneWords } from '../../words/scene-words.ts';
 
 const gap = 8;
 const widestBeside = 210;

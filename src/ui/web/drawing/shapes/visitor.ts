@@ -5,6 +5,7 @@ import { isTrouble, type Visit, type Visitor } from '../../../pictures/facts/thi
 import { levelOfVisitors } from '../../../pictures/scene/levels.ts';
 import { textOfShare } from '../../../pictures/scene/shares.ts';
 import { type Font, type Size, stateWords, widthOf } from '../../frame/drawing.ts';
+import { pageSceneWords } from '../../words/scene-words.ts';
 import { type Context, hueOf, outlineOf } from './context.ts';
 import { buttonsPiece, controlsPiece } from './controls.ts';
 import { detailsPiece } from './details.ts';
@@ -23,7 +24,6 @@ import {
   text,
   within,
 } from './piece.ts';
-import { pageSceneWords } from '../../words/scene-words.ts';
 
 const cell = { width: 11, height: 14 };
 const cellGap = 2;
