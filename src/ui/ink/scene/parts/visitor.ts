@@ -40,11 +40,13 @@ function cellOf({ outcome, revision }: Visit): Span {
   return span(revision?.sign ?? STRIP_SIGNS.ok, styleOfRevision(revision) ?? 'good');
 }
 
-/**
- * How the visitor fares, in exactly `width` cells: `■ 1.0 80 %  ◆ 2.0 20 %`, `"Menu 2.0…"  19 lost` or `✗ no answer`.
- * The first part leaves room for the lost requests if it can, and the others follow as far as they fit.
- */
+/** How the visitor fares, in exactly `width` cells: `■ 1.0 80 %  ◆ 2.0 20 %`, `"Menu 2.0…"  19 lost` or `✗ no answer`. */
 export function answerOf(visitor: Visitor, width: number, language: Language): Phrase {
+  return padded(reportOf(visitor, width, language), width);
+}
+
+/** The first part leaves room for the lost requests if it can, and the others follow as far as they fit. */
+function reportOf(visitor: Visitor, width: number, language: Language): Phrase {
   const { answered = 0, lost = 0 } = visitor.totals ?? {};
   const words = sceneWordsIn[language];
   const losses = lost > 0 ? [span(words.lost(lost), 'bad')] : [];
@@ -57,7 +59,7 @@ export function answerOf(visitor: Visitor, width: number, language: Language): P
   const legend = leads.length > 0 ? [] : shares;
   const forms = [[legend, totals], [legend, losses], [totals], [losses], [legend], []];
   const rows = forms.map((rest) => separated([first, ...rest], twoSpaces));
-  return padded(firstThatFits(rows, width), width);
+  return firstThatFits(rows, width);
 }
 
 /** `■ 1.0 80 %  ◆ 2.0 20 %`, and the same without the names. */
@@ -97,7 +99,7 @@ export function visitorInRow(visitor: Visitor, brush: Brush, stripLength: number
     visitorName(visitor, brush),
     controlsOn(visitor, brush),
     stripOf(visitor, stripLength),
-    answerOf(visitor, widestAnswer, brush.scene.language),
+    reportOf(visitor, widestAnswer, brush.scene.language),
   ]);
 }
 
@@ -109,7 +111,7 @@ export function visitorRows(visitor: Visitor, width: number, language: Language)
       width,
     ),
     stripOf(visitor, width),
-    answerOf(visitor, width, language),
+    reportOf(visitor, width, language),
   ];
   return rows.filter((row) => !isEmpty(row)).map((row) => padded(row, width));
 }
