@@ -37,6 +37,8 @@ export interface SentRequest {
 export interface RequestTotals {
   readonly answered: number;
   readonly lost: number;
+  /** When the first answer came, and how many requests were lost before it. */
+  readonly firstAnswer: { readonly at: Us; readonly lost: number } | undefined;
 }
 
 export interface RecordedCall {

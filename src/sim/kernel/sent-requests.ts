@@ -21,7 +21,7 @@ export function keepRequest(sent: Map<string, SentRequest[]>, call: RecordedCall
   // A resolver asks for several types of address, and one is enough.
   const isResolved = isLookup && lookup?.isFailure === false;
   const isFailure = !isResolved && hasFailed(call, end);
-  const { answered = 0, lost = 0 } = requests.findLast((each) => isCountedWith(each, call))?.totals ?? {};
+  const { answered = 0, lost = 0, firstAnswer } = requests.findLast((each) => isCountedWith(each, call))?.totals ?? {};
   requests.push(
     Object.freeze({
       at: lookup?.at ?? call.at,
@@ -31,7 +31,11 @@ export function keepRequest(sent: Map<string, SentRequest[]>, call: RecordedCall
       server: backendOf(call),
       isLookup,
       isFailure,
-      totals: Object.freeze({ answered: answered + Number(!isFailure), lost: lost + Number(isFailure) }),
+      totals: Object.freeze({
+        answered: answered + Number(!isFailure),
+        lost: lost + Number(isFailure),
+        firstAnswer: firstAnswer ?? (isFailure ? undefined : Object.freeze({ at: end.at, lost })),
+      }),
     }),
   );
   if (requests.length > MAX_OF_CALLER) requests.shift();

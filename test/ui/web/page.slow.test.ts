@@ -551,7 +551,7 @@ inBrowser('the embed of rolling-update rolls out a good and a broken version, an
   await sees(/Error|CrashLoopBackOff/);
   await presses('Go back');
   await sees('deployment.apps/menu rolled back');
-  await sees('#4');
+  await sees(/^(?![\s\S]*(· menu:broken|CrashLoopBackOff))[\s\S]*Menu 2\.0/);
 });
 
 inBrowser('the embed of first-probes makes a pod unready and ready, and hangs one until it is restarted', async () => {

@@ -443,3 +443,14 @@ describe('the past of a strip', () => {
     await run(0, `test $(kubectl logs client | grep -c '^failed') = ${before?.lost}`);
   });
 });
+
+test("requests that were lost while the lesson was set up are not the lesson's", async () => {
+  const { look, run } = await open();
+  await run(10, pod('client', loop('10.96.0.80')));
+  await run(20, web, expose);
+  const { subject, visitor } = await look();
+  expect(visitor?.totals?.lost).toBeGreaterThan(0);
+  const { world } = subject;
+  const focus = { lesson: lessonOf(['pod/client', 'service/web']), isSecret: false, goals: {}, beganAtUs: world.now };
+  expect(callersOf(subjectOf(world, focus, 'en'))[0]?.visitor.totals).toEqual({ ...visitor?.totals, lost: 0 });
+});

@@ -49,8 +49,9 @@ export function clientLinesOf(world: World, client: string, most: number): Clien
     .slice(-most);
 }
 
-export function failuresLoggedBy(world: World, client: string): number {
-  return logsOf(world, client).reduce((sum, log) => sum + log.filter(({ text }) => /^failed\b/.test(text)).length, 0);
+export function failuresLoggedBy(world: World, client: string, sinceUs: number): number {
+  const isFailure = ({ at, text }: { at: number; text: string }) => at >= sinceUs && /^failed\b/.test(text);
+  return logsOf(world, client).reduce((sum, log) => sum + log.filter(isFailure).length, 0);
 }
 
 function logsOf(world: World, client: string) {

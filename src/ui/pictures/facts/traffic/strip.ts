@@ -99,8 +99,7 @@ export function stripBySecond(subject: Subject, from: string, client: string | u
   const periodUs = periodOf(lines.length > 0 ? lines.map(requestOfLine) : sent.map(requestOf));
   const ended = lines.length > 0 ? logged(lines, sent, periodUs) : sent.map(requestOf);
   const seconds = secondsOf([...ended, ...waitingOf(world, from, loop !== undefined)], periodUs, world.now);
-  const failures = client === undefined ? 0 : failuresLoggedBy(world, client);
-  return stripOf(subject, seconds, secondOf(world.now), sent, failures);
+  return stripOf(subject, seconds, secondOf(world.now), sent, client);
 }
 
 /** The user's requests to the address that was called last. */
@@ -111,13 +110,12 @@ export function stripByRequest(subject: Subject, from: string, sinceUs: number):
   return stripOf(subject, alike.slice(-longestStrip).map(requestOf), alike.length, alike);
 }
 
-/** @param failures  by the client's own log */
 function stripOf(
   subject: Subject,
   cells: readonly (Request | undefined)[],
   count: number,
   sent: readonly SentRequest[],
-  failures = 0,
+  client?: string,
 ): Strip {
   const visitOf = visitReader(subject);
   const visits = cells.map(visitOf);
@@ -128,17 +126,20 @@ function stripOf(
   return {
     visits,
     count,
-    totals: totalsOf(sent, failures),
+    totals: totalsOf(subject, sent, client),
     shares: sharesOf(recent.map(requestOf).map(visitOf), visits),
   };
 }
 
-/** The kernel takes a wrong page for an answer, and only the client's log knows better. */
-function totalsOf(sent: readonly SentRequest[], failures: number): Visitor['totals'] {
+function totalsOf({ focus, world }: Subject, sent: readonly SentRequest[], client?: string): Visitor['totals'] {
   // A look-up may still become a part of the request that follows it.
-  const { answered = 0, lost = 0 } = sent.at(sent.at(-1)?.isLookup ? -2 : -1)?.totals ?? {};
-  const wrongPages = Math.max(0, failures - lost);
-  return { answered: Math.max(0, answered - wrongPages), lost: lost + wrongPages };
+  const { answered = 0, lost = 0, firstAnswer } = sent.at(sent.at(-1)?.isLookup ? -2 : -1)?.totals ?? {};
+  // While a lesson is set up, its visitor may start before the server. Those requests are no part of the lesson.
+  const setUp = firstAnswer && firstAnswer.at <= (focus?.beganAtUs ?? 0) ? firstAnswer : { at: 0, lost: 0 };
+  const unanswered = lost - setUp.lost;
+  // The kernel takes a wrong page for an answer, and only the client's log knows better.
+  const wrongPages = client === undefined ? 0 : Math.max(0, failuresLoggedBy(world, client, setUp.at) - unanswered);
+  return { answered: Math.max(0, answered - wrongPages), lost: unanswered + wrongPages };
 }
 
 function ofCommands({ kernel }: World, from: string): SentRequest[] {
