@@ -50,9 +50,9 @@ export const MANUAL_SCREENS: Readonly<Record<string, (language: Language) => Pro
       entries: excerpt(home, /^ ▸ /, 6),
       look: excerpt(look, /./),
       output: excerpt(output, /^ \$ /, 3),
-      question: excerpt(question, /^ 0\/0 /, 5),
-      answer: excerpt(answer, /^ ▌ ✓/, 3),
-      goal: excerpt(goal, /^ ── ○/, 2),
+      question: excerpt(question, /^ 0\/0 /, 4),
+      answer: excerpt(answer, /^ ▌ ✓/, 1),
+      goal: excerpt(goal, /^ ○/, 2),
       repaired: excerpt(repaired, /^ visitor /),
     };
   },

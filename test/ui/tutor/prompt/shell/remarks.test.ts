@@ -6,6 +6,7 @@ import {
   markEntered,
   markStep,
   print,
+  printCommand,
 } from '../../../../../src/ui/tutor/prompt/shell/scrollback.ts';
 
 test.each([
@@ -28,4 +29,16 @@ test.each([
       .map(({ markdown }) => markdown)
       .join(' '),
   ).toBe(expected);
+});
+
+test.each([
+  ['a short table above it', 'NAME   READY   AGE\nweb    0/0     1h\n', false],
+  ['a long table', `NAME   READY   AGE\nweb    0/0     1h\n${'other  1/1     1h\n'.repeat(4)}`, true],
+  ['an earlier command', 'something else\n', true],
+])('a verdict about %s: its rows are quoted or not', (_, output, isQuoted) => {
+  const scrollback = createScrollback();
+  printCommand(scrollback, '$ command');
+  print(scrollback, output);
+  addNote(scrollback, { tone: 'right', markdown: 'Right', output: ['NAME   READY', 'web    0/0'], isQuoting: true });
+  expect(remarksInSight(scrollback).map((note) => note.output !== undefined)).toEqual([isQuoted]);
 });

@@ -89,7 +89,7 @@ function verdictNote(verdict: VerdictView, language: Language): LessonNote {
   const markdown = `${asked}${marked}`;
   const hasEvidence = seen !== '' && reply === undefined;
   const said = hasEvidence ? withEvidence(markdown, `  \n${learning.inOutput} `, seen) : { markdown };
-  return { key, tone: isRight ? 'right' : 'wrong', ...said };
+  return { key, tone: isRight ? 'right' : 'wrong', ...said, ...('output' in said && { isQuoting: true }) };
 }
 
 /** A line is quoted after `lead`. The row of a table stands below the note, with its header. */
