@@ -43,7 +43,7 @@ test('a fix that grants too much keeps the goal open, and the screen says what i
   }
   await app.sees('robot no puede hacer list de pods en shop', 15_000);
   app.enters('kubectl create rolebinding views -n shop --clusterrole=view --serviceaccount=shop:robot');
-  await app.sees(/✗ El robot vuelve a contar[\s\S]*○ /, 30_000);
+  await app.sees(/○ Objetivo: [\s\S]*✗ El robot vuelve a contar/, 30_000);
   app.enters('deshacer');
   await app.sees(/^(?![\s\S]*El robot vuelve a contar)/, 30_000);
 }, 90_000);

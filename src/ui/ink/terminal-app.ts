@@ -67,7 +67,7 @@ export function createTerminalApp(options: TutorOptions, theme: Theme): Terminal
     overflow: (plain) =>
       plain.screen === 'talk' ? bigScreenOf({ ...plain, theme }).scroll : fullScroll({ ...plain, theme }),
     isAnswerLong: (plain) => isAnswerLong({ ...plain, theme }),
-    isPictureAway: () => workLayout(model()).isPictureAway,
+    isPictureAway: () => workLayout(model()).away !== undefined,
     hasPageOfChanges: true,
     underlinesTerms: true,
     onChange: () => draw(false),

@@ -133,7 +133,7 @@ test('the editor shows the document of the actor below the goal', async () => {
   const mounted = mount(app);
   app.tutor.send({ type: 'document.changed', document: openDocument('replicas: 1\n', 'web.yaml') });
   app.tutor.send({ type: 'overlay.opened', overlay: 'editor' });
-  await mounted.shows(/○ The client pod[\s\S]*1 replicas: 1[\s\S]*Ctrl-X leave/);
+  await mounted.shows(/○ Goal: The client pod[\s\S]*1 replicas: 1[\s\S]*Ctrl-X leave/);
   app.press('end', '0');
   await mounted.shows('replicas: 10');
 });

@@ -4,6 +4,7 @@ import { useTutor } from '../hooks/use-model.ts';
 import type { PaneSize } from '../pane.ts';
 import { actionRows } from '../work/action.ts';
 import { workHeader } from '../work/header.ts';
+import type { Away } from '../work/layout.ts';
 import { wordsIn } from '../work/lesson-words.ts';
 import { pictureRows } from '../work/picture.ts';
 import { shellRows } from '../work/shell-place.ts';
@@ -29,8 +30,8 @@ export function Shell(size: PaneSize) {
 }
 
 /** What Enter does. */
-export function NextAction({ height, isPictureAway = false, width }: PaneSize & { readonly isPictureAway?: boolean }) {
-  return <Lines lines={useTutor((model) => textsOf(actionRows(model, width, isPictureAway).slice(-height)))} />;
+export function NextAction({ height, away, width }: PaneSize & { readonly away?: Away }) {
+  return <Lines lines={useTutor((model) => textsOf(actionRows(model, width, away).slice(-height)))} />;
 }
 
 /** The line in which the learner types. */

@@ -7,7 +7,7 @@ import { dividerWidth } from '../work/layout.ts';
 import { workLayout } from '../work/work-layout.ts';
 
 export function WorkScreen() {
-  const { action, isPictureAway, picture, prompt, shell, words } = useTutor(workLayout);
+  const { action, away, picture, prompt, shell, words } = useTutor(workLayout);
   const divider = ` ${useTheme().paint('border', '│')}`;
   const hasColumns = shell.left > 0;
   const height = prompt.top + prompt.height - 1;
@@ -28,7 +28,7 @@ export function WorkScreen() {
         )}
         <Box flexDirection="column" flexShrink={0} width={shell.width}>
           <Shell {...shell} />
-          <NextAction {...action} isPictureAway={isPictureAway} />
+          <NextAction {...action} away={away} />
           <Prompt {...prompt} />
         </Box>
       </Box>

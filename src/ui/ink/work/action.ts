@@ -10,6 +10,7 @@ import { cells, neutralise, withLead, wrap } from '../../words/line.ts';
 import { literal } from '../../words/markdown.ts';
 import { button, joined, type Row, rowsFrom } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
+import type { Away } from './layout.ts';
 import { areChangesNext } from './step-text.ts';
 import { hanging } from './task.ts';
 import { listed, wordsOnOffer } from './words.ts';
@@ -20,7 +21,7 @@ const esc: Action = { kind: 'key', name: 'esc' };
 const gap = 2;
 
 /** An experiment is marked here, because its mark must outlast every remark. @returns at least one row */
-export function actionRows(model: TerminalModel, width: number, isPictureAway = false): Row[] {
+export function actionRows(model: TerminalModel, width: number, away?: Away): Row[] {
   const { lesson, text, theme } = model;
   const action = actionOf(model);
   const marks = remarksOf(lesson, 'experiment').flatMap((remark) =>
@@ -28,7 +29,7 @@ export function actionRows(model: TerminalModel, width: number, isPictureAway = 
   );
   const offers = [
     ...(action?.kind === 'enter' && action.onEsc ? [button(keySign('Esc', model) + action.onEsc, esc)] : []),
-    ...(isPictureAway ? [button(keySign('Esc', model) + text.lesson.showPicture, esc)] : []),
+    ...(away ? [button(keySign('Esc', model) + text.lesson.bringBack[away], esc)] : []),
     ...(action?.kind === 'wayOut' ? [] : wordsOnOffer(model)),
   ];
   return [...marks, ...withOffers(rowsOfAction(action, width, model), offers, width, model)];

@@ -11,7 +11,7 @@ import { shellRows } from './shell-place.ts';
 import { workLayout } from './work-layout.ts';
 
 export function workClick(model: TerminalModel, row: number, column: number): Action | undefined {
-  const { action, isPictureAway, picture, shell, words } = workLayout(model);
+  const { action, away, picture, shell, words } = workLayout(model);
   const within = ({ height, left, top }: Area, content: readonly Row[]) =>
     row - top < height ? clickAt(content[row - top], column - 1 - left) : undefined;
   const click =
@@ -19,7 +19,7 @@ export function workClick(model: TerminalModel, row: number, column: number): Ac
     within(picture, pictureRows(model, picture)) ??
     within(words, wordsIn(model, words.height)) ??
     within(shell, shellRows(model, shell)) ??
-    within(action, actionRows(model, action.width, isPictureAway).slice(-action.height));
+    within(action, actionRows(model, action.width, away).slice(-action.height));
   return withoutTypedLine(click, model);
 }
 

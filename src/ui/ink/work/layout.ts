@@ -45,14 +45,14 @@ const lowestWithPicture = 22;
 /** The last row of the picture's place has its controls, or else is empty. */
 export const usualPictureRows = 8;
 const mostPictureRows = { above: 18, beside: 25 };
-/** The rows that the longest page leaves to the shell in a standard terminal. */
-const leastShellRows = 2;
+/** The rows that the longest page leaves to the shell in a standard terminal. Below a picture, the shell can get its rows too. */
+const leastShellRows = { belowPicture: 2, alone: 7 };
 /** The words get an empty row below them only while the shell keeps this many. */
 const shellRowsAfterGap = 5;
 /** From this height on, they also get one above. */
 const airyFrom = 28;
 /** A shell of this many rows only scrolls. */
-export const roomyShellRows = 15;
+const roomyShellRows = 15;
 
 export function isWide({ width }: ScreenSize): boolean {
   return width - 2 >= 2 * leastColumn + dividerWidth;
@@ -97,8 +97,9 @@ interface Surroundings {
 
 /** It needs no cluster, so a preview can break its text at the same places. */
 export function pageSizeIn(size: ScreenSize, { fillsScreen, pictureRows, taskRows }: Surroundings): PageSize {
+  const least = pictureRows > 0 || size.height < lowestWithPicture ? leastShellRows.belowPicture : leastShellRows.alone;
   const further = Math.floor(Math.max(0, size.height - usualHeight) / 4);
-  const below = isWide(size) ? 1 : fixedRows + (fillsScreen ? 0 : leastShellRows + further);
+  const below = isWide(size) ? 1 : fixedRows + (fillsScreen ? 0 : least + further);
   const room = size.height - pictureRows - gapAboveWords(size) - below;
   const rows = Math.max(2, room);
   return { width: textWidthOf(size), rows, lastRows: taskRows === 0 ? rows : room - taskRows };
@@ -130,4 +131,17 @@ export function layoutOf(size: ScreenSize, needs: Needs, hasColumns = isWide(siz
     action: { ...right, top: end, height: action },
     prompt: { ...right, top: end + action, height: prompt },
   };
+}
+
+export type Away = 'picture' | 'text' | undefined;
+
+/**
+ * A low shell gets the picture's rows for a long output. Without a picture, only a text that fills the screen, such as a ticket, gives way.
+ * @returns undefined if the output only scrolls
+ */
+export function givingWayIn({ picture, shell }: Layout): Away {
+  const rows = shell.height - 1;
+  if (shell.left > 0 || rows >= roomyShellRows) return undefined;
+  if (picture.height >= usualPictureRows) return 'picture';
+  return rows < shellRowsAfterGap ? 'text' : undefined;
 }

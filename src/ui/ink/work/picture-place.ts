@@ -2,7 +2,7 @@
 import { drawnTrialOf } from '../../tutor/modes/project/project-scene.ts';
 import { projectOf } from '../../tutor/modes/project/project-view.ts';
 import type { TerminalModel } from '../terminal-model.ts';
-import { hasRoomForPicture, isWide, pictureRowsOf, usualPictureRows } from './layout.ts';
+import { hasRoomForPicture, pictureRowsOf, usualPictureRows } from './layout.ts';
 
 /** The sandbox has no words, so its picture gets some of their rows. */
 const furtherInSandbox = 3;
@@ -26,7 +26,7 @@ export function expectsPicture({ lesson, policy }: TerminalModel): boolean {
 export function plannedPictureRows({ lesson, screen, state }: TerminalModel): number {
   const rows = pictureRowsOf(state);
   if (!hasRoomForPicture(state)) return rows;
-  if (screen === 'sandbox') return isWide(state) ? state.height - 1 : rows + furtherInSandbox;
+  if (screen === 'sandbox') return rows + furtherInSandbox;
   return projectOf(lesson)?.showsStage ? Math.max(rows, stageRows) : rows;
 }
 

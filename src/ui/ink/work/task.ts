@@ -14,8 +14,6 @@ import type { Theme } from '../theme.ts';
 import { textWidthOf } from './layout.ts';
 
 const goalStyles = { open: 'bold', holding: 'warn', kept: 'dim', met: 'good' } as const;
-/** A finding has its rows also while it is short or gone, so that nothing below it moves. `goal` prints a longer one whole. */
-const findingRows = 2;
 /** The aims take at most this share of the window's height. */
 const shareOfAims = 1 / 6;
 
@@ -102,7 +100,7 @@ function goalRows(model: TerminalModel): Row[] {
     .flatMap((goal) => [...(aims.get(goal) ?? []), ...(goal === open[0] ? findingLines(goal, model) : [])]);
   const more = `  ${theme.paint('dim', text.lesson.moreGoals(goals.length - shown.length))}`;
   const others = shown.length < goals.length ? [button(more, { kind: 'command', command: 'goal' })] : [];
-  return toHeight([...rowsFrom(lines), ...others], room + findingRows);
+  return toHeight([...rowsFrom(lines), ...others], room + findingRowsOf(model));
 }
 
 function aimLines(goal: GoalView, { state, text, theme }: TerminalModel): string[] {
@@ -111,10 +109,15 @@ function aimLines(goal: GoalView, { state, text, theme }: TerminalModel): string
   return withLead(`${sign} `, inlineLines(aim, textWidthOf(state) - 2, theme));
 }
 
+/** A finding has its rows also while it is short or gone, so that nothing below it moves. That of an incident may tell of a whole night. */
+function findingRowsOf({ lesson }: TerminalModel): number {
+  return lesson?.ticket ? 3 : 2;
+}
+
+/** `goal` prints a longer finding whole. */
 function findingLines(goal: GoalView, model: TerminalModel): string[] {
-  const width = textWidthOf(model.state) - 2;
-  const finding = statusOf(goal, model).replace(/\.$/, '');
-  const [first = '', ...rest] = wrap(finding, width);
-  const lines = finding === '' ? [] : [first, ...(rest.length > 0 ? [clip(rest.join(' '), width)] : [])];
+  const [width, last] = [textWidthOf(model.state) - 2, findingRowsOf(model) - 1];
+  const all = wrap(statusOf(goal, model).replace(/\.$/, ''), width);
+  const lines = [...all.slice(0, last), clip(all.slice(last).join(' '), width)].filter((line) => line !== '');
   return lines.map((line) => `  ${model.theme.paint('dim', line)}`);
 }

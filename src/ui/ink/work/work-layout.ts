@@ -6,16 +6,16 @@ import { footerRow } from '../parts/footer.ts';
 import type { Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { actionRows } from './action.ts';
-import { columnsOf, isWide, type Layout, layoutOf, roomyShellRows } from './layout.ts';
-import { wordsRows } from './lesson-words.ts';
+import { type Away, columnsOf, givingWayIn, isWide, type Layout, layoutOf } from './layout.ts';
+import { dueTaskRows, wordsRows } from './lesson-words.ts';
 import { promptRows } from './output.ts';
 import { isWatched, picturePlaceOf } from './picture-place.ts';
 import { answerRowsOf, type Scroll, scrollOf } from './shell-place.ts';
 import { openPage } from './step-text.ts';
 
-export interface WorkLayout extends Layout {
-  /** A long output has the picture's rows. */
-  readonly isPictureAway: boolean;
+interface WorkLayout extends Layout {
+  /** What has given its rows to a long output. */
+  readonly away: Away;
 }
 
 const layouts = new WeakMap<TerminalModel, WorkLayout>();
@@ -29,37 +29,35 @@ export function isWorkScreen(model: TerminalModel): boolean {
 /** @returns the same object for the same frame */
 export function workLayout(model: TerminalModel): WorkLayout {
   const { state, terminal } = model;
-  const isAway = () => isPictureAway(terminal?.scrollback, state.textTurn) && !isWatched(model) && mayGiveWay(model);
-  const layout = layouts.get(model) ?? layoutFor(model, isAway());
+  const isAway = isPictureAway(terminal?.scrollback, state.textTurn) && !isWatched(model);
+  const layout = layouts.get(model) ?? (isAway ? withMostForShell(model) : layoutFor(model));
   layouts.set(model, layout);
   return layout;
 }
 
-function layoutFor(model: TerminalModel, isAway: boolean): WorkLayout {
+function layoutFor(model: TerminalModel, away?: Away): WorkLayout {
   const { state } = model;
   const isZoomed = state.isZoomed && !isWatched(model);
   const hasColumns = isWide(state) && !isZoomed;
   const width = hasColumns ? columnsOf(state).shell : state.width - 2;
   const needs = {
-    picture: isAway || isZoomed ? 0 : picturePlaceOf(model, !openPage(model).isAlone),
-    words: wordsRows(model).length,
-    action: actionRows(model, width, isAway).length,
+    picture: away || isZoomed ? 0 : picturePlaceOf(model, !openPage(model).isAlone),
+    words: (away === 'text' || isZoomed ? dueTaskRows : wordsRows)(model).length,
+    action: actionRows(model, width, away).length,
     prompt: inputRows(model, width, state.height).length,
   };
-  return { ...layoutOf(state, needs, hasColumns), isPictureAway: isAway };
+  return { ...layoutOf(state, needs, hasColumns), away };
 }
 
-/** Only a low shell below a picture gets more rows. */
-function mayGiveWay(model: TerminalModel): boolean {
-  const { picture, shell } = layoutFor(model, false);
-  return picture.height > 1 && shell.left === 0 && shell.height - 1 < roomyShellRows;
+function withMostForShell(model: TerminalModel): WorkLayout {
+  return layoutFor(model, givingWayIn(layoutFor(model)));
 }
 
 /** Whether the answer to the learner's last line needs the picture's rows. */
 export function isAnswerLong(model: TerminalModel): boolean {
-  if (!isWorkScreen(model) || !mayGiveWay(model)) return false;
-  const { height, width } = layoutFor(model, false).shell;
-  return answerRowsOf(model, width) > height - 1;
+  if (!isWorkScreen(model)) return false;
+  const usual = layoutFor(model);
+  return givingWayIn(usual) !== undefined && answerRowsOf(model, usual.shell.width) > usual.shell.height - 1;
 }
 
 /** @returns the rows of the shell's output, and its scroll position */
@@ -69,7 +67,7 @@ export function workScroll(model: TerminalModel): Scroll {
 
 /** The same with all the rows that the shell can get. */
 export function fullScroll(model: TerminalModel): Scroll {
-  return scrollOf(model, layoutFor(model, mayGiveWay(model)).shell);
+  return scrollOf(model, withMostForShell(model).shell);
 }
 
 /** @returns the prompt, or the line in which the learner types a filter or a name */

@@ -88,7 +88,7 @@ test('a task is solved from where it was left, and neither the result nor a stor
 
   await openCluster(app);
   await app.run('rev note');
-  await app.sees(/enim[\s\S]*○ The request must succeed/);
+  await app.sees(/○ Goal: The request must succeed[\s\S]*enim/);
   await app.run('exit');
   expect(app.screen()).toBe(page);
 

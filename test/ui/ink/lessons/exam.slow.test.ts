@@ -171,10 +171,11 @@ test('no word and no key gives an aid', async () => {
   for (const name of words
     .filter((word) => !allowed.includes(word.en) && !('isLocal' in word))
     .flatMap(({ en, es }) => [en, es])) {
-    await app.run('clear');
-    await app.run(`true; ${name}`);
-    await app.run(name);
-    expect(screen().split(`${name} does not work here`)).toHaveLength(3);
+    for (const line of [`true; ${name}`, name]) {
+      await app.run('clear');
+      await app.run(line);
+      expect(screen()).toContain(`${name} does not work here`);
+    }
     expectNoAid();
   }
   for (const line of ['1', 'xray service/web', 'trace web', 'word service']) await app.run(line);

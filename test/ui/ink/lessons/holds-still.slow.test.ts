@@ -32,13 +32,13 @@ const readings = [
 function placesOf({ app, frame }: OpenTutor) {
   frame();
   const model = app.model();
-  const { isPictureAway, picture, shell, words } = workLayout(model);
+  const { away, picture, shell, words } = workLayout(model);
   const things = pictureRows(model, picture).flatMap(({ spots = [] }, row) =>
     spots.flatMap(({ click, from }) =>
       click.kind === 'command' && click.command === 'xray' ? [`${click.argument} at ${row}:${from}`] : [],
     ),
   );
-  return { isPictureAway, shellRows: shell.height - 1, places: { picture, words, rule: shell.top, things } };
+  return { away, shellRows: shell.height - 1, places: { picture, words, rule: shell.top, things } };
 }
 
 for (const lesson of sweep(courseLessons, ({ id }) => IN_CI.includes(id)))
@@ -56,11 +56,11 @@ for (const lesson of sweep(courseLessons, ({ id }) => IN_CI.includes(id)))
       for (const [width, height] of sizes) {
         played.resize(width, height);
         for (const line of lines.splice(0, 2)) {
-          if (placesOf(played).isPictureAway) played.press('esc');
+          if (placesOf(played).away) played.press('esc');
           const [before, screen] = [placesOf(played), played.screen()];
           await played.run(line);
           const where = `step ${id} after ${line}:\n${screen}\n${played.screen()}`;
-          if (placesOf(played).isPictureAway) {
+          if (placesOf(played).away) {
             expect([width < 161, before.shellRows < 15], where).toEqual([true, true]);
             played.press('esc');
           }

@@ -57,7 +57,7 @@ test('`goal` says what each open goal has found, also where the screen has room 
   onTestFinished(app.close);
   await app.sees(/ 1\/\d+ · /);
   while (app.tutor.state.lesson?.kind !== 'do') await app.nextStep();
-  await app.sees(/○ .*:\s/);
+  await app.sees(/○ Goal: [\s\S]*Now: /);
   app.resize(80, 60);
   await app.run('goal');
   const open = app.tutor.state.lesson.goals.filter(({ state }) => state === 'open');

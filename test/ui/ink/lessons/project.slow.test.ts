@@ -76,7 +76,7 @@ describe('a learner plays my-page', { timeout: 120_000 }, () => {
 
   test('the learner types during a try, and Ctrl-C stops it', async () => {
     app.type('try\rkube');
-    expect(app.screen()).toMatch(/Ctrl-C stops.*\n Trial 1 Two pods run.*\n.*\$ kube/);
+    expect(app.screen()).toMatch(/Trial 1 Two pods run.*Ctrl-C stops.*\n.*\$ kube/);
     app.type(ctrlC);
     expect(app.screen()).toContain('The try was stopped.');
     expect([app.tutor.project?.isTrying, app.tutor.state.step, app.quits()]).toEqual([false, 'task', 0]);
@@ -119,7 +119,7 @@ describe('a learner plays my-page', { timeout: 120_000 }, () => {
   });
 
   test('the learner comes back to the first stage that is not passed, with their files running', async () => {
-    expect(await tried()).toMatch(/✓ 1 Two pods run[\s\S]*✓ Stage passed.*\n Enter ▸ next step/);
+    expect(await tried()).toMatch(/✓ 1 Two pods run[\s\S]*✓ Stage passed +Enter ▸ next step/);
     const before = files();
     await open();
     expect(app.screen()).toMatch(/stage 2: A visitor is served[\s\S]*Write with nano service.yaml/);
@@ -129,7 +129,7 @@ describe('a learner plays my-page', { timeout: 120_000 }, () => {
 
   test('the new trial runs first, and the last stage finishes the project', async () => {
     await app.run('kubectl expose -f page.yaml --port=80 --dry-run=client -o yaml > mine.yaml');
-    expect(await tried()).toMatch(/✓ 2 A visitor is served\n.*✓ 1 Two pods run[\s\S]*✓ Project complete/);
+    expect(await tried()).toMatch(/✓ Project complete[\s\S]*✓ 2 A visitor is served\n.*✓ 1 Two pods run/);
     const standing = () => app.tutor.options.lessons.list('en').find(({ id }) => id === 'my-page')?.standing;
     await expect.poll(standing).toBe('solved');
   });

@@ -267,7 +267,7 @@ describe('PgUp', { timeout: 120_000 }, () => {
     app.press('q', ...Array(3).fill('shift+right'));
     expect(app.screen()).toContain('KERNEL-VERSION');
     app.press('q');
-    app.resize(200, 40);
+    app.resize(300, 40);
     expect(app.screen()).not.toContain('more column');
   });
 });

@@ -8,13 +8,8 @@ async function open(lessonId: string, step = 0, speed = 1) {
   onTestFinished(app.close);
   await app.settled();
   for (let index = 0; index < step; index++) await app.nextStep();
-  /** The rows between the last rule and the prompt. */
-  const pinned = () => {
-    const rows = app.screen().split('\n').slice(0, -1);
-    return rows.slice(rows.findLastIndex((row) => /[─━]{2}$/.test(row))).join('\n');
-  };
   const toLastPage = () => app.tutor.send({ type: 'page.turned', page: Number.POSITIVE_INFINITY });
-  return { ...app, pinned, toLastPage };
+  return { ...app, toLastPage };
 }
 
 test('Enter alone leads from the first step to the next lesson, and never past a question or a goal', async () => {
@@ -33,7 +28,7 @@ test('Enter alone leads from the first step to the next lesson, and never past a
   await app.run('');
   app.press('ctrl+u');
   await app.run('kubectl get pods');
-  expect(app.pinned()).toContain('Enter ▸ kubectl scale deployment web --replicas=3');
+  expect(app.screen()).toContain('Enter ▸ kubectl scale deployment web --replicas=3');
   await app.run('kubectl scale deployment web --replicas=3');
   await app.sees('✓ Solved');
   await app.sees(/After your change: \$ kubectl get deployment web\n.*NAME.*\n.*web +3\/3/);
@@ -41,11 +36,11 @@ test('Enter alone leads from the first step to the next lesson, and never past a
   await answer(4);
   // The replay needs time between two keys.
   const goOn = async () => {
-    if (!app.pinned().includes('Lesson complete')) await app.run('');
-    return app.pinned();
+    if (!app.screen().includes('Lesson complete')) await app.run('');
+    return app.screen();
   };
   await expect.poll(goOn, { interval: 100, timeout: 120_000 }).toContain('Lesson complete');
-  expect(app.pinned()).toMatch(/You declare how many pods[\s\S]*Enter ▸ next lesson: Your first pod/);
+  expect(app.screen()).toMatch(/You declare how many pods[\s\S]*Enter ▸ next lesson: Your first pod/);
   await app.run('');
   expect(app.screen()).toMatch(/Your first pod .* 1\/\d · help/);
 });
@@ -53,12 +48,12 @@ test('Enter alone leads from the first step to the next lesson, and never past a
 test('the question stays in view after its command has run, and a digit answers it', async () => {
   const app = await open('first-rollout', 3);
   app.toLastPage();
-  const options = app.pinned().match(/^ +\d {2}\S.*$/gm) ?? [];
+  const options = app.screen().match(/^ +\d {2}\S.*$/gm) ?? [];
   expect(options.length).toBeGreaterThan(2);
   await app.run('');
   await app.run('');
   await app.run('kubectl describe nodes');
-  for (const option of options) expect(app.pinned()).toContain(option);
+  for (const option of options) expect(app.screen()).toContain(option);
   await app.run('2');
   expect(app.tutor.state.lesson?.question?.chosen).toBe(app.tutor.state.lesson?.question?.options[1]?.id);
   expect(app.screen()).not.toContain('command not found');
@@ -72,10 +67,10 @@ test('a fix that leaves the lamp dark keeps the goal open and says why, until it
   );
   await app.run('sleep 60');
   await app.sees(/✗ .*\n?.*dark/);
-  expect(app.pinned()).toContain('○ The lamp');
+  expect(app.screen()).toContain('○ Goal: The lamp');
   expect(app.screen()).not.toContain('Solved');
   await app.run('undo');
-  await expect.poll(app.pinned, { timeout: 60_000 }).not.toContain('dark');
+  await expect.poll(app.screen, { timeout: 60_000 }).not.toMatch(/✗ .*\n?.*dark/);
 });
 
 test('a repair at the first step is noticed, and `next` takes it to the last page', VARIATION, async () => {
@@ -83,13 +78,13 @@ test('a repair at the first step is noticed, and `next` takes it to the last pag
   await app.run('kubectl scale deployment web --replicas=3; sleep 10');
   await app.sees('Your experiment meets the goals');
   await app.run('next');
-  await app.sees(/6\/6 · .*Lesson complete/s);
+  await app.sees(/Lesson complete.* 6\/6 · /);
 });
 
 test('the last step shows the cause and how it works, `more` the rest, and `back` returns', async () => {
   const app = await open('quiet-crash', 5);
   expect(app.screen()).toMatch(/Somebody removed a loop.*How it works/s);
-  expect(app.pinned()).toContain('back to the open task');
+  expect(app.screen()).toContain('back to the open task');
   await app.run('more');
   expect(app.screen()).toContain('Then and now');
   await app.run('back');
@@ -98,10 +93,10 @@ test('the last step shows the cause and how it works, `more` the rest, and `back
   expect(app.screen()).toContain('5/6 · ');
 });
 
-test('a goal that has been true from the start is listed at 80×24 only once it is violated', VARIATION, async () => {
+test('a goal that has been true from the start opens when it is violated', VARIATION, async () => {
   const app = await open('all-restart', 1);
-  await app.sees(/Now: \d of 3 .*\n ○ Three pods of cafe/);
-  expect(app.pinned()).not.toMatch(/orders|more goal/);
+  await app.sees(/○ Goal: Three pods of cafe.*\n.*Now: \d of 3 /);
+  expect(app.screen()).toContain('= Goal: orders stays');
   await app.run('kubectl scale deployment orders --replicas=1; sleep 5');
-  await app.sees('○ orders stays');
+  await app.sees('○ Goal: orders stays');
 });

@@ -13,13 +13,13 @@ const plain = (rows: readonly Row[]) => rows.map(({ text }) => withoutColours(te
 /** @returns lines without colours; `shell` begins with its rule, and ends with the remark */
 export function partsOf(model: TerminalModel) {
   const layout = workLayout(model);
-  const { action, isPictureAway, picture, prompt, shell, words } = layout;
+  const { action, away, picture, prompt, shell, words } = layout;
   return {
     layout,
     picture: plain(pictureRows(model, picture)),
     words: plain(wordsIn(model, words.height)),
     shell: plain(shellRows(model, shell)),
-    action: plain(actionRows(model, action.width, isPictureAway).slice(-action.height)),
+    action: plain(actionRows(model, action.width, away).slice(-action.height)),
     prompt: plain(inputRows(model, prompt.width, prompt.height)),
   };
 }

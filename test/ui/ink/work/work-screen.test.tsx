@@ -257,16 +257,16 @@ describe('at 80×24', () => {
       const line = 'word '.repeat(200).replace('word', 'echo').trim();
       const app = await open({ commands: [line], isToWatch });
       await app.run(line);
-      expect(app.parts().layout.isPictureAway).toBe(!isToWatch);
+      expect(app.parts().layout.away).toBe(isToWatch ? undefined : 'picture');
     },
   );
 
   test('a hint that does not fit puts the picture away, and a note that comes with a step does not', async () => {
     const app = await open();
     app.change({ stepIndex: 3, hints: ['text '.repeat(200)] });
-    expect(app.parts().layout.isPictureAway).toBe(false);
+    expect(app.parts().layout.away).toBeUndefined();
     app.change({ hints: ['other '.repeat(300)] });
-    expect(app.parts().layout.isPictureAway).toBe(true);
+    expect(app.parts().layout.away).toBe('picture');
   });
 
   test("a question keeps its options and the output of its step's commands in sight, or says how to reach it", async () => {
@@ -290,6 +290,15 @@ describe('at 80×24', () => {
     expect(app.screen()).not.toContain('a change');
     await app.run('goal');
     expect(app.parts().shell.join('\n')).toContain(changeLog[13]);
+  });
+
+  test('a ticket that fills the screen gives way to a long output, and Esc brings it back', async () => {
+    const ticket = { title: 'Incident 1', symptom: 'down', task: 'Repair it.' } as LessonView['ticket'];
+    const app = await open({ stepIndex: 0, kind: 'read', text: 'word '.repeat(260), changeLog: [], goals: [], ticket });
+    await app.print(10);
+    expect([app.parts().words, app.parts().action.at(-1)]).toEqual([[], expect.stringContaining('show the text')]);
+    app.press('esc');
+    expect(app.parts().words.length).toBeGreaterThan(15);
   });
 
   test('the sandbox puts its picture away too, and offers its words', async () => {
