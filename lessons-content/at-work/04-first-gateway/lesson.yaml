@@ -33,7 +33,7 @@ steps:
   - { id: attach, creates: [httproute/web] }
   - id: switch
     controls:
-      - { at: httproute/web, en: Status, es: Estado, run: "kubectl describe httproute web | grep Reason" }
+      - { at: httproute/web, en: Read status, es: Leer estado, run: "kubectl describe httproute web | grep Reason" }
     goals: [switched]
     solution: ["kubectl delete ingress web"]
     decoys: [["kubectl delete httproute web"], ["kubectl delete gateway door", "kubectl delete ingress web"]]

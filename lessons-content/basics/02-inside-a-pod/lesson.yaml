@@ -20,7 +20,7 @@ world:
 picture: [nodes, pod/web, containers]
 steps:
   - { id: describe }
-  - { id: logs, controls: [{ at: pod/web, en: Logs, es: Logs, run: kubectl logs web }] }
+  - { id: logs, controls: [{ at: pod/web, en: Read the log, es: Leer el log, run: kubectl logs web }] }
   - { id: exec, controls: [] }
   - id: page
     picture: [nodes, pod/web, containers, volumes]

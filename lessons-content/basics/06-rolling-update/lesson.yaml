@@ -29,8 +29,8 @@ world:
 picture: [pod/visitor, service/menu]
 controls:
   - { at: deployment/menu, en: Roll out 2.0, es: Desplegar 2.0, run: "kubectl set image deployment/menu menu=cafe/menu:2.0" }
-  - { at: deployment/menu, en: Broken version, es: Versión rota, run: "kubectl set image deployment/menu menu=cafe/menu:broken" }
-  - { at: deployment/menu, en: Go back, es: Volver, run: "kubectl rollout undo deployment/menu" }
+  - { at: deployment/menu, en: Break it, es: Romperlo, run: "kubectl set image deployment/menu menu=cafe/menu:broken" }
+  - { at: deployment/menu, en: Go back, es: Volver atrás, run: "kubectl rollout undo deployment/menu" }
 steps:
   - { id: see }
   - { id: meanwhile, ask: { options: [errors, switch, both], answer: both, observeAt: update } }

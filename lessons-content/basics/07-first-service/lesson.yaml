@@ -25,7 +25,7 @@ picture: [pod/client, service/menu, addresses]
 steps:
   - { id: see }
   - id: call
-    controls: [{ at: pod/client, en: Call, es: Llamar, run: kubectl exec client -- curl -sS menu }]
+    controls: [{ at: pod/client, en: Call menu, es: Llamar a menu, run: kubectl exec client -- curl -sS menu }]
   - { id: replace, controls: [deployment/menu] }
   - id: expose
     controls: []

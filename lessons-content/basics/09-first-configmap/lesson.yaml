@@ -61,7 +61,7 @@ steps:
     marks: { at: deployment/web, en: pods keep the old ConfigMap value, es: los pods guardan el valor viejo }
   - id: copies
     picture: [configmap/today, deployment/web]
-    controls: [pods/app=web, { at: configmap/today, en: Flan, es: Flan, run: sh wednesday.sh }]
+    controls: [pods/app=web, { at: configmap/today, en: Serve flan, es: Servir flan, run: sh wednesday.sh }]
   - { id: debrief, controls: [] }
 goals:
   created: { object: { target: configmap/today, path: data.SPECIAL, equals: cheesecake }, stableFor: 0s }

@@ -33,7 +33,7 @@ world:
   files: [web-live.yaml]
 picture: [pod/visitor, service/menu, probes]
 controls:
-  - { at: pod/menu-1, en: Make unready, es: Quitar Ready, run: "kubectl exec menu-1 -- rm /tmp/ready" }
+  - { at: pod/menu-1, en: Make menu-1 unready, es: Retirar menu-1, run: "kubectl exec menu-1 -- rm /tmp/ready" }
   - { at: pod/menu-1, en: Restore, es: Reponer, run: "kubectl exec menu-1 -- touch /tmp/ready" }
   - { at: pod/menu-2, en: Hang, es: Colgar, run: "kubectl exec menu-2 -- pkill -STOP menu" }
 steps:

@@ -26,8 +26,8 @@ steps:
   - { id: see }
   - id: other
     controls:
-      - { at: namespace/default, en: -n default, es: -n default, run: kubectl get deployments -n default }
-      - { at: namespace/kube-system, en: -n kube-system, es: -n kube-system, run: kubectl get deployments -n kube-system }
+      - { at: namespace/default, en: List default, es: Ver default, run: kubectl get deployments -n default }
+      - { at: namespace/kube-system, en: List kube-system, es: Ver kube-system, run: kubectl get deployments -n kube-system }
   - id: copy
     picture: [service/web, service/staging/web]
     controls: []

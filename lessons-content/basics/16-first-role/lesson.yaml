@@ -19,8 +19,8 @@ world:
   files: [pod-reader.yaml]
 picture: [access/board/list/pods]
 controls:
-  - { at: serviceaccount/board, en: "list?", es: "¿list?", run: "kubectl auth can-i list pods --as=system:serviceaccount:default:board" }
-  - { at: serviceaccount/board, en: "delete?", es: "¿delete?", run: "kubectl auth can-i delete pods --as=system:serviceaccount:default:board" }
+  - { at: serviceaccount/board, en: Check list, es: Probar list, run: "kubectl auth can-i list pods --as=system:serviceaccount:default:board" }
+  - { at: serviceaccount/board, en: Check delete, es: Probar delete, run: "kubectl auth can-i delete pods --as=system:serviceaccount:default:board" }
 steps:
   - { id: who }
   - { id: role }

@@ -26,8 +26,8 @@ world:
     - { at: 0s, run: "echo '192.168.56.240 cafe.example menu.cafe.example' >> /etc/hosts" }
 picture: [laptop, ingress/menu, service/menu, service/wine]
 controls:
-  - { at: laptop, en: /, es: /, run: curl -sS menu.cafe.example }
-  - { at: laptop, en: /wine, es: /wine, run: curl -sS menu.cafe.example/wine }
+  - { at: laptop, en: Get /, es: Pedir /, run: curl -sS menu.cafe.example }
+  - { at: laptop, en: Get /wine, es: Pedir /wine, run: curl -sS menu.cafe.example/wine }
 steps:
   - { id: see }
   - { id: controller }

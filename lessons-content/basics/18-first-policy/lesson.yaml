@@ -23,14 +23,14 @@ world:
   files: [new-till.sh, till.yaml]
 picture: [pod/guest, service/orders]
 controls:
-  - { at: pod/guest, en: Call, es: Llamar, run: kubectl exec guest -- curl -sS -m 2 orders }
+  - { at: pod/guest, en: Call orders, es: Llamar a orders, run: kubectl exec guest -- curl -sS -m 2 orders }
 steps:
   - { id: open }
   - id: see
     picture: [pod/office, service/safe, pod/guest, networkpolicy/safe, service/safe]
     controls:
-      - { at: pod/office, en: office calls, es: office llama, run: kubectl exec office -- curl -sS -m 2 safe }
-      - { at: pod/guest, en: guest calls, es: guest llama, run: kubectl exec guest -- curl -sS -m 2 safe }
+      - { at: pod/office, en: Call as office, es: Llamar como office, run: kubectl exec office -- curl -sS -m 2 safe }
+      - { at: pod/guest, en: Call as guest, es: Llamar como guest, run: kubectl exec guest -- curl -sS -m 2 safe }
   - { id: read, picture: [networkpolicy/safe, deployment/safe], controls: [] }
   - id: write
     picture: [pod/till, service/orders, pod/guest, networkpolicy/orders, service/orders]

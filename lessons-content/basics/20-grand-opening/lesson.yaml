@@ -37,7 +37,7 @@ steps:
   - id: night
     picture: [laptop, ingress/shop/booking, service/shop/booking, namespace/shop]
     controls:
-      - { at: laptop, en: Book, es: Reservar, run: curl -sS book.cafe.example }
+      - { at: laptop, en: Book a table, es: Reservar mesa, run: curl -sS book.cafe.example }
   - id: debrief
     picture: [laptop, ingress/shop/booking, service/shop/booking, configmap/shop/booking, secret/shop/booking, namespace/shop]
     controls: []

@@ -26,26 +26,26 @@ async function sandboxWithWebsite(): Promise<OpenTutor> {
   const screen = await open({ world: booted('small'), isOld: true, isRunning: true });
   // The first `scale` loads its code. A second press would interrupt it if that took long.
   await screen.run('kubectl create deployment web --image=nginx; kubectl scale deployment web --replicas=2');
-  await screen.sees('[−] 2 [+]');
+  await screen.sees('Deployment web · 2/2');
   return screen;
 }
 
 test('in the sandbox, the controls run their commands, and undo takes them back', async () => {
   const screen = await sandboxWithWebsite();
   screen.type('kubectl get');
-  screen.click('[+]');
-  screen.click('[+]');
-  await screen.sees('[−] 4 [+]');
+  screen.click('[add a pod]');
+  screen.click('[add a pod]');
+  await screen.sees(/Deployment web.* \d\/4/);
   await screen.settled();
   expect(screen.screen()).toContain('$ kubectl scale deployment web --replicas=4');
   expect(screen.tutor.shell?.terminal.editor.line).toBe('kubectl get');
 
   screen.press('ctrl+u');
-  screen.click('[stop]');
-  await screen.sees(/╭ node-1 ╌+ \[start\]/);
+  screen.click('[power off node-1]');
+  await screen.sees(/╭ node-1 ╌+.*\[power on node-1\]/s);
   expect(screen.screen()).toContain('$ fault inject power node-1');
   await screen.run('undo');
-  await screen.sees(/╭ node-1 ─+ \[stop\]/);
+  await screen.sees(/╭ node-1 ─+.*\[power off node-1\]/s);
 
   const scheduler = offeredControls(screen.tutor.model()).filter(({ at }) => at === 'cp-1/kube-scheduler');
   touch(screen.tutor, scheduler.flatMap(buttonsOf)[0]!.key, screen.tutor);
@@ -54,31 +54,31 @@ test('in the sandbox, the controls run their commands, and undo takes them back'
   expect(screen.screen()).not.toContain('Here you are root');
   await screen.run('ssh node-2');
   await screen.sees('Here you are root');
-  screen.click('[−]');
+  screen.click('[remove one]');
   await screen.sees('The controls run their commands on the laptop.');
   await screen.run('exit');
   await screen.run('mouse');
-  expect(screen.screen()).not.toContain('[+]');
+  expect(screen.screen()).not.toContain('[add a pod]');
 });
 
 test('a control interrupts the command of another one that waits for the cluster', VARIATION, async () => {
   const screen = await sandboxWithWebsite();
   await screen.run('ssh cp-1 pkill -STOP kube-apiserver');
-  screen.click('[+]');
-  screen.click('[stop]');
-  await screen.sees(/╭ node-1 ╌+ \[start\]/);
+  screen.click('[add a pod]');
+  screen.click('[power off node-1]');
+  await screen.sees(/╭ node-1 ╌+.*\[power on node-1\]/s);
   expect(screen.screen()).toMatch(/--replicas=3\s+\$ fault inject power node-1/);
 });
 
 test('a control starts the replay once, stays during it, and then gets a motion', async () => {
   const screen = await open({ lessonId: 'controllers' });
-  screen.click('[+]');
-  await screen.sees(/← 1\/\d →.*\s+.*\[−\] web 4 \[\+\].*\n.*━━▸ watch/);
-  screen.click('[+]');
+  screen.click('[add a pod]');
+  await screen.sees(/← 1\/\d →.*\s+\[add a pod\].*--replicas=4.*━━▸ watch/s);
+  screen.click('[add a pod]');
   await screen.settled();
   screen.close();
   screen.tutor.cluster.pass(0, 60_000);
-  expect(screen.screen()).toMatch(/━━▸ .*\s+.*\[−\] web 5 \[\+\]/);
+  expect(screen.screen()).toMatch(/━━▸ .*\s+\[add a pod\].*--replicas=5/s);
   expect(screen.tutor.state.isSlowly).toBe(false);
 
   await screen.run('kubectl scale deployment web --replicas=3');
@@ -127,7 +127,7 @@ function lessonWith(controls: readonly unknown[]) {
   return bareLesson(fields, {}, { 'web.yaml': web });
 }
 
-test("a pack's lesson offers exactly its controls, on their things or else below the picture", async () => {
+test("a pack's lesson offers exactly its controls, in the row below the picture", async () => {
   const { files } = lessonWith([
     button('deploy/web', 'Two', 'kubectl scale deployment web --replicas=2'),
     button('pods/app=web', 'Say its own-very-long-name-in-the-shell', 'echo I am $POD'),
@@ -141,12 +141,12 @@ test("a pack's lesson offers exactly its controls, on their things or else below
     writeFileSync(join(pack, 'mine', name), files.read(`/pack/${name}`) ?? '');
   const screen = await openTutor(5, 'en', { lessonId: 'mine' }, {}, {}, [pack]);
   onTestFinished(screen.close);
-  await screen.sees(/╰ Deployment web.*\[Two\]/);
-  expect(screen.screen()).not.toMatch(/Nowhere|\[\+\]| ×/);
-  expect(screen.screen()).toMatch(/── \[Say its \S+ \w{5}\]/);
-  screen.click('[Say its');
+  await screen.sees('[two web]');
+  expect(screen.screen()).not.toMatch(/nowhere|add a pod|\[delete/i);
+  expect(screen.screen()).toMatch(/\[say its \S+ …\w{5}\]/);
+  screen.click('[say its');
   await screen.sees(/^ ?I am web-\w+-\w{5}/m);
-  screen.click('[Two]');
+  screen.click('[two web]');
   await screen.sees('deployment.apps/web scaled');
   await screen.run('next');
   expect(offeredControls(screen.tutor.model())).toEqual([]);
@@ -172,12 +172,12 @@ test('a touch in a demo opens the shell, and the next key returns to the script'
   const screen = await open({ lessonId: 'controllers', talk: { lessons: ['controllers'] } });
   await expect.poll(() => activityOf(screen.tutor), { timeout: 120_000 }).toBe('resting');
   const replicas = () => offeredControls(screen.tutor.model()).find((control) => control.kind === 'replicas')!;
-  expect(screen.screen()).not.toContain('[+]');
+  expect(screen.screen()).not.toContain('[add a pod]');
   touch(screen.tutor, stepOf(replicas(), 'more')!.key, screen.tutor);
-  await screen.sees('[−] web 4 [+]');
+  await screen.sees(/\[add a pod\].*--replicas=4/s);
   await screen.settled();
-  screen.click('[+]');
-  await screen.sees('[−] web 5 [+]');
+  screen.click('[add a pod]');
+  await screen.sees(/\[add a pod\].*--replicas=5/s);
   await screen.settled();
   screen.tutor.give('endSlowly');
   screen.press('f9');

@@ -547,7 +547,7 @@ inBrowser('the embed of rolling-update rolls out a good and a broken version, an
   await sees('Menu 1.0');
   await presses('Roll out 2.0');
   await sees('Menu 2.0');
-  await presses('Broken version');
+  await presses('Break it');
   await sees(/Error|CrashLoopBackOff/);
   await presses('Go back');
   await sees('deployment.apps/menu rolled back');
@@ -558,7 +558,7 @@ inBrowser('the embed of first-probes makes a pod unready and ready, and hangs on
   const { presses, sees } = await inLowEmbed('first-probes');
   const allPass = /(passes[\s\S]*){4}/;
   await sees(allPass);
-  await presses('Make unready');
+  await presses('Make menu-1 unready');
   await sees('not Ready');
   await presses('Restore');
   await sees(allPass);

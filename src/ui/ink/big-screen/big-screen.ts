@@ -6,7 +6,7 @@ import { sceneryOf } from '../../tutor/modes/talk/big-screen/scenery.ts';
 import type { PaneSize } from '../pane.ts';
 import { composeLastSlide } from '../parts/last-slide.ts';
 import { clickAt, type Row } from '../rows.ts';
-import { sceneSize } from '../scene/draw-scene.ts';
+import { sceneSize } from '../scene/parts/room.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { captionPages, hasTable } from './caption.ts';
 import { bigScreenFooter, headlineLines } from './edges.ts';

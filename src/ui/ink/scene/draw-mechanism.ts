@@ -1,4 +1,4 @@
-/** Draws a close-up or a statechart, and below it its caption. */
+/** Draws a close-up or a statechart, and below it its caption and its controls. */
 
 import { STRIP_SIGNS } from '../../../lessons/texts/strip-block.ts';
 import { headlineOf, type MechanismScene } from '../../pictures/scene/scene.ts';
@@ -7,21 +7,23 @@ import { glyphs } from '../../words/health.ts';
 import { cells, neutralise, wrap } from '../../words/line.ts';
 import { drawChart } from '../charts/draw-chart.ts';
 import { closeUpInScene } from '../close-ups/in-scene/close-up-in-scene.ts';
-import type { PaneSize } from '../pane.ts';
 import { button, joined, type Row, rowsFrom, toHeight } from '../rows.ts';
 import { healthStyle, type Theme } from '../theme.ts';
 import { moveRow } from './move-row.ts';
+import { controlsRow } from './parts/controls.ts';
 import { notesInRow } from './parts/notes.ts';
 import { asManyAsFit, type Phrase, paintPhrase, span } from './parts/phrase.ts';
-import { sceneSize } from './parts/room.ts';
+import { type SceneRoom, sceneSize } from './parts/room.ts';
 import { visitStyles } from './parts/visitor.ts';
 
 const stripLength = 8;
 
-/** @returns `height` rows; one more if the smallest scene has a sentence of two rows */
-export function drawMechanism(scene: MechanismScene, { width, height }: PaneSize, theme: Theme): Row[] {
-  const captionHeight = height > sceneSize.height ? 2 : 1;
-  const room = { width, height: height - captionHeight };
+/** @returns the rows of the room, of which the last has the controls if there may be any. None if the room is too small for the drawing and its caption */
+export function drawMechanism(scene: MechanismScene, { controls, height, theme, width }: SceneRoom): Row[] {
+  if (height < sceneSize.height || width < sceneSize.width) return [];
+  const last = controls && height > sceneSize.height ? [controlsRow(controls, width, theme)] : [];
+  const captionHeight = height - last.length > sceneSize.height ? 2 : 1;
+  const room = { width, height: height - last.length - captionHeight };
   const lines =
     scene.kind === 'chart'
       ? drawChart(scene.chart, width, room.height, theme)
@@ -31,7 +33,9 @@ export function drawMechanism(scene: MechanismScene, { width, height }: PaneSize
     captionHeight > 1 && !scene.replayed
       ? [paintPhrase(headline, theme), ...mechanismCaption(scene, width, theme)]
       : mechanismCaption(scene, width, theme, headline);
-  return [...toHeight(rowsFrom(lines), room.height), ...toHeight(caption, Math.max(captionHeight, caption.length))];
+  // A sentence of two rows takes one from the smallest drawing.
+  const below = toHeight(caption, Math.max(captionHeight, caption.length));
+  return [...toHeight(rowsFrom(lines), height - last.length - below.length), ...below, ...last];
 }
 
 /** The sentence of `slowly`, the thing that a touch has sent, or else a row with the notes and the visitors. @param last  is added to that row if it fits */
@@ -40,10 +44,6 @@ export function mechanismCaption(scene: MechanismScene, width: number, theme: Th
   const move = scene.moving && scene.kind === 'closeUp' && scene.closeUp.move && moveRow(scene.closeUp.move, theme);
   if (move && cells(move.text) <= width) return [move];
   return [paintPhrase(asManyAsFit([notesInRow(scene, width), visitorsPhrase(scene), last], width), theme)];
-}
-
-export function mechanismInRow(scene: MechanismScene, width: number): Phrase {
-  return asManyAsFit([notesInRow(scene, width), headlinePhrase(scene), visitorsPhrase(scene)], width);
 }
 
 function headlinePhrase(scene: MechanismScene): Phrase {

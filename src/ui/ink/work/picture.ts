@@ -2,7 +2,7 @@
 
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { isMechanism, type Scene } from '../../pictures/scene/scene.ts';
-import { offeredControls } from '../../tutor/app/views/offered-controls.ts';
+import { controlsInRow } from '../../tutor/app/views/offered-controls.ts';
 import { traceInSight } from '../../tutor/live-cluster/trace-scroll.ts';
 import { drawnTrialOf } from '../../tutor/modes/project/project-scene.ts';
 import { clip } from '../../words/line.ts';
@@ -40,7 +40,7 @@ export function pictureRows(model: TerminalModel, { height, width }: PaneSize): 
 /** A close-up draws its row of controls itself. */
 function sceneIn(scene: Scene, { height, width }: PaneSize, model: TerminalModel): readonly Row[] {
   if (isMechanism(scene)) return drawingOf(scene, { width, height }, model);
-  const controls = model.state.hasMouse ? offeredControls(model) : [];
+  const controls = model.state.hasMouse ? controlsInRow(model) : [];
   const drawing = drawingOf(scene, { width, height: height - 1 }, model);
   return [...toHeight(drawing, height - 1), controlsRow(controls, width, model.theme)];
 }
@@ -48,7 +48,7 @@ function sceneIn(scene: Scene, { height, width }: PaneSize, model: TerminalModel
 function drawingOf(scene: Scene, room: PaneSize, model: TerminalModel): readonly Row[] {
   const { cluster, lesson, state, theme } = model;
   const isOwn = !drawnTrialOf(model);
-  const controls = isOwn && isMechanism(scene) && state.hasMouse ? offeredControls(model) : undefined;
+  const controls = isOwn && isMechanism(scene) && state.hasMouse ? controlsInRow(model) : undefined;
   // Only the open control plane has wires on which messages travel.
   const traffic = isOwn && scene.kind === 'byNode' && !scene.isClosed ? cluster.traffic() : undefined;
   const { width, height } = isMechanism(scene)

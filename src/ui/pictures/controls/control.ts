@@ -16,7 +16,7 @@ interface Placed {
   readonly at: string;
   /** A word or two that name it in a row of controls. */
   readonly name: string;
-  /** A lesson has listed it. It gives way to the picture, and stands below it where that has no room for it. */
+  /** A lesson has listed it, so the terminal offers it too. In the page, it stands below the picture if its thing has no room for it. */
   readonly isListed?: boolean;
 }
 

@@ -3,7 +3,7 @@
 import { processOf } from '../../../sim/cluster/observe/processes.ts';
 import type { Host, KernelState } from '../../../sim/cluster/world.ts';
 import type { Language } from '../../../sim/lib/language.ts';
-import type { Switch } from './control.ts';
+import type { PictureControl, Switch } from './control.ts';
 import { controlWords } from './words.ts';
 
 const manifests = '/etc/kubernetes/manifests';
@@ -69,10 +69,17 @@ function positionOf(state: KernelState, { files, name }: Host, program: string):
 
 /** @returns one switch for each copy, because another copy takes over from one that is stopped */
 export function copySwitchesOf(state: KernelState, program: string, language: Language): Switch[] {
-  const switches = machines.flatMap((host) =>
-    switchOf(state, `${host}/${program}`, language).map((control) => ({ control, host })),
-  );
-  return switches.map(({ control, host }) =>
-    switches.length > 1 ? { ...control, verb: `${control.verb} ${controlWords[language].onHost(host)}` } : control,
-  );
+  const switches = machines.flatMap((machine) => switchOf(state, `${machine}/${program}`, language));
+  return toldApart(switches, language);
+}
+
+/** The switches of one program on several machines say which is meant: `stop kubelet on node-1`. */
+export function toldApart<Control extends PictureControl>(controls: readonly Control[], language: Language): Control[] {
+  return controls.map((control) => {
+    const hasTwin = controls.some(
+      (other) => other !== control && other.kind === 'switch' && other.name === control.name,
+    );
+    if (control.kind !== 'switch' || !hasTwin) return control;
+    return { ...control, verb: `${control.verb} ${controlWords[language].onHost(control.at.replace(/\/.*/, ''))}` };
+  });
 }

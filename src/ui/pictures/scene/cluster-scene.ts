@@ -69,6 +69,8 @@ export interface ByNodeScene extends Arranged {
   readonly visitors: readonly Visitor[];
   /** Each in the order of a request, and ending with a Service. The first is the one that the first visitor calls. */
   readonly entrances: readonly (readonly Thing[])[];
+  /** The subject has no visitor and no Service. Those that a single request brings must move nothing. */
+  readonly isWayPassing?: boolean | undefined;
   /** The kube-proxy whose rules the first visitor takes, for the entry `rules`. */
   readonly proxy?: Thing | undefined;
   readonly dns?: Thing | undefined;

@@ -4,7 +4,7 @@ import { programOf } from '../../../lessons/run/moments/target.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import type { PictureControl } from '../controls/control.ts';
 import { deletionOf, replicasOf } from '../controls/objects.ts';
-import { switchOf } from '../controls/switches.ts';
+import { switchOf, toldApart } from '../controls/switches.ts';
 import { isPod } from '../facts/ages.ts';
 import type { Thing } from '../facts/thing.ts';
 import type { Subject } from '../subject/subject.ts';
@@ -31,7 +31,10 @@ function ownControlsOf(subject: Subject, scene: Scene): readonly PictureControl[
     return (
       mechanismOf(subject.entries)?.controlsOf(subject, scene.kind === 'chart' ? scene.chart : scene.closeUp) ?? []
     );
-  return thingsOnce(scene).flatMap((thing) => controlsOfThing(thing, subject));
+  return toldApart(
+    thingsOnce(scene).flatMap((thing) => controlsOfThing(thing, subject)),
+    subject.language,
+  );
 }
 
 /** The control plane's machine is drawn twice while it runs the user's pods. */

@@ -27,9 +27,9 @@ export function buttonsOn(thing: Thing, listed: readonly ListedControl[], { lang
     if (!button || !names(entry, key, world)) return [];
     const line = key.startsWith('pod/') ? commandForPod(button.run, partsOfEntry(key).name) : button.run;
     const text = button.label[language];
-    // A single word on a pod would read as its state, and the button of a pattern must say which pod it means.
-    const isNamed = pod !== undefined && (entry.startsWith('pods/') || !text.includes(' '));
-    const verb = asVerb(isNamed ? `${text} ${podSuffixOf(pod.name)}` : text);
+    // Away from its thing, a single word could be read as a state, and the button of a pattern must say which pod it means.
+    const isNamed = entry.startsWith('pods/') || !text.includes(' ');
+    const verb = asVerb(isNamed ? `${text} ${pod ? podSuffixOf(pod.name) : name}` : text);
     return [{ kind: 'send', at, name: text, label, verb, line, ...(pod && { pod: name }) }];
   });
 }

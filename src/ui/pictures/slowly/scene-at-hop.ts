@@ -10,13 +10,22 @@ import { actorsOf } from './hops.ts';
 import { captionAt } from './sentences.ts';
 import type { Story } from './story.ts';
 
+/** A choice is known a little later than it is made. A much later one is that of another pod with the same name. */
+const eventLagUs = 100_000;
+
 /** @param subject  its entries are ignored, because a change may reach any pod */
 export function sceneAtHop(subject: Omit<Subject, 'entries'>, story: Story, index: number): ByNodeScene {
   const hop = story.hops[index];
   const actors = hop ? actorsOf(hop, story.change) : [];
   const hosts = actors.flatMap((actor) => /^([^/]+)(?:\/(?:kubelet|containerd))?$/.exec(actor)?.[1] ?? []);
   const entries = ['machines', ...hosts.slice(0, 1).map((host) => `machine/${host}`)].map(parseEntry);
-  const scene = byNodeOf({ ...subject, entries });
+  // A hop shows the moment of its last fact, at which the scheduler may already have placed the first of several pods.
+  const unplaced = story.hops
+    .slice(index + 1)
+    .flatMap(({ facts, kind }) => (kind === 'bound' ? facts : []))
+    .filter(({ atUs }) => atUs <= (hop?.atUs ?? 0) + eventLagUs)
+    .map(({ subject: { name, namespace } }) => `pod/${namespace}/${name}`);
+  const scene = byNodeOf({ ...subject, entries }, unplaced);
   const targets = [...actors, ...hosts.map((host) => spelledOut(`node/${host}`))];
   const places = targets.flatMap((target) => placeFor(scene, target, subject.world)?.key ?? []);
   // Of several actors, one that is drawn comes before one for which its machine stands.

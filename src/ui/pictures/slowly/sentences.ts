@@ -139,7 +139,8 @@ function factSentence({ kind, facts }: Hop, words: SlowlyWords, level: Detail): 
     case 'left':
       return words[kind](what, details);
     case 'rules':
-      return words.rules(hosts, what);
+      // A count would include the machines of the control plane, which the picture does not draw as nodes.
+      return words.rules(hostNames.length > mostHosts ? words.theNodes : hosts, what);
     case 'warning':
       return program === 'kube-scheduler' ? words.unschedulable(what, quote) : words.warning(who, what, quote, actors);
     case 'leader':

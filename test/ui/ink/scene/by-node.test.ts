@@ -3,17 +3,16 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { drawByNode } from '../../../../src/ui/ink/scene/by-node/draw-by-node.ts';
 import { asciiLine, createTheme } from '../../../../src/ui/ink/theme.ts';
-import type { PictureControl } from '../../../../src/ui/pictures/controls/control.ts';
 import { broken, type Component, warning } from '../../../../src/ui/pictures/facts/thing.ts';
 import { wayOfCall } from '../../../../src/ui/pictures/scene/attention/pod-call.ts';
-import type { ByNodeScene, Note } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
+import { type ByNodeScene, type Note, thingsOf } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
 import { cells } from '../../../../src/ui/words/line.ts';
-import { detail, link, owner, pods, thing } from '../../pictures/scene/samples.ts';
+import { detail, link, owner, pods, thing, visitor } from '../../pictures/scene/samples.ts';
 import { largeCluster, node, plane, rollout, staleRule, web, website } from './by-node-samples.ts';
 
 const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
-const drawn = (scene: ByNodeScene, height: number, width = 78, controls?: readonly PictureControl[]) =>
-  ['', ...drawByNode(scene, { width, height, theme, controls }).map(({ text }) => text.trimEnd())].join('\n');
+const drawn = (scene: ByNodeScene, height: number, width = 78, held?: { form: number }) =>
+  ['', ...drawByNode(scene, { width, height, theme, held }).map(({ text }) => text.trimEnd())].join('\n');
 
 const machines = (more: Partial<ByNodeScene> = {}) =>
   website(undefined, { visitors: [], entrances: [], links: [], ...more });
@@ -27,19 +26,67 @@ const stuck = machines({
   },
 });
 
-test('a first lesson has a card for each pod, and the control plane as one box', () => {
-  const scene = machines({ isClosed: true, askedDetails: ['container'], furtherDetails: ['address'] });
-  expect(drawn(scene, 7)).toMatchInlineSnapshot(`
+test('a first lesson has each pod with its container, and the control plane as one box', () => {
+  const scene = machines({ isClosed: true, askedDetails: ['container', 'address'] });
+  expect(drawn(scene, 7, 78, { form: 0 })).toMatchInlineSnapshot(`
     "
     ╭ node-1 ───────────────╮ ╭ node-2 ───────────────╮ ╭ node-3 ───────────────╮
-    │ ╭ ● web-…j424v ─────╮ │ │ ╭ ● web-…5zsm4 ─────╮ │ │ ╭ ● web-…b45cp ─────╮ │
-    │ │ [nginx]           │ │ │ │ [nginx]           │ │ │ │ [nginx]           │ │
-    │ ╰ 10.244.1.2 ───────╯ │ │ ╰ 10.244.1.2 ───────╯ │ │ ╰ 10.244.1.2 ───────╯ │
+    │ ● …j424v  10.244.1.2  │ │ ● …5zsm4  10.244.1.2  │ │ ● …b45cp  10.244.1.2  │
+    │   [nginx] nginx:1.27  │ │   [nginx] nginx:1.27  │ │   [nginx] nginx:1.27  │
     ╰───────────┬───────────╯ ╰───────────┬───────────╯ ╰───────────┬───────────╯
                 ╰─────────────────────────┼─────────────────────────╯
     you ── kubectl ────────▸ ( control plane, on cp-1 )"
   `);
-  expect(drawn(scene, 5)).toMatch(/● web-…j424v .*\n│ {3}\[nginx\] nginx:1.27/);
+});
+
+test('what a command only reads or calls moves nothing', () => {
+  const objects = [owner('Deployment', 'web', []), thing('setting', 'ConfigMap', 'today')];
+  const plain = (text: string) => text.replace(/[^\p{L}\p{N}\s●…]/gu, '+').split('\n');
+  for (const base of [website(undefined, { objects }), machines({ objects, isWayPassing: true, isClosed: true })])
+    for (const height of [7, 8, 10, 14, 20]) {
+      const held = { form: 0 };
+      const before = plain(drawn(base, height, 78, held));
+      const read = thingsOf(base).map(({ key }) => key);
+      const after = {
+        ...base,
+        attention: { ...base.attention, read, caption: 'app=web: 3 of 3 pods' },
+        ...(base.isWayPassing && { visitors: [visitor([], { name: 'laptop', answer: 'Welcome to nginx!' })] }),
+      };
+      const rows = plain(drawn(after, height, 78, held));
+      for (const [y, row] of before.entries()) expect(rows[y]?.slice(0, row.length), `${height} rows`).toBe(row);
+    }
+});
+
+test('a form changes only when the pods no longer fit, and does not change back', () => {
+  const held = { form: 0 };
+  const withPods = (count: number) => website([Array.from({ length: count }, (_, at) => web(`aaaa${at}`)), [], []]);
+  const rowOfLowerEdge = (count: number) =>
+    drawn(withPods(count), 7, 78, held)
+      .split('\n')
+      .findIndex((row) => row.startsWith('╰ kubelet'));
+  expect([1, 2, 3, 1].map(rowOfLowerEdge)).toEqual([4, 4, 5, 5]);
+});
+
+test('a pod in trouble is drawn before the others, with its whole status', () => {
+  const failing = (word: string) => web('cnvzx', 'failing', broken(word));
+  const others = ['aaaaa', 'bbbbb', 'ccccc', 'ddddd', 'eeeee'].map((name) => web(name));
+  for (const word of ['Error', 'CrashLoopBackOff', 'CreateContainerConfigError'])
+    for (const count of [0, 1, 5])
+      for (const height of [7, 10, 16]) {
+        const scene = website([[...others.slice(0, count), failing(word)], [], []]);
+        const picture = drawn(scene, height, 78, { form: 0 });
+        expect(picture).toMatch(/│.*✗ …cnvzx/);
+        expect(picture).toContain(word);
+      }
+});
+
+test('pods that have no room are counted in words', () => {
+  const many = Array.from({ length: 9 }, (_, at) => web(`aaaa${at}`));
+  expect(drawn(website([many, [], []]), 7, 78, { form: 0 })).toMatch(/…aaaa0 {2}● …aaaa1.*\n.*● …aaaa2 \+6 more/);
+});
+
+test('a room that is too low for the nodes has no picture', () => {
+  expect(drawByNode(website(), { width: 78, height: 4, theme })).toEqual([]);
 });
 
 test('the way of `logs` leads from kubectl to the node of its pod, if the step shows that command', () => {
@@ -56,18 +103,19 @@ test('six rows show where pods pile up, and then why', () => {
   expect(drawn(stuck, 6)).toMatchInlineSnapshot(`
     "
     ╭ node-1 ───────────────╮ ╭ node-2 ───────────────╮ ╭ node-3 ───────────────╮
-    │ ● web-…j424v          │ │ ● web-…5zsm4          │ │ ● web-…b45cp          │
+    │ ● …j424v              │ │ ● …5zsm4              │ │ ● …b45cp              │
     ╰ kubelet ──┬──── proxy ╯ ╰ kubelet ──┬──── proxy ╯ ╰ kubelet ──┬──── proxy ╯
-                ╰──┬──────────────────────┼───────────────┬─────────┴──── kubectl
-    ( ✗ scheduler not running ○○ ) ( controllers ) ( API server )───( etcd )
-    ▲ 2 Pending"
+                ├───────────────────┬─────┴─────────┬───────────────┴──── kubectl
+    ( ✗ scheduler ○ 2 pods ) ( controllers ) ( API server )───( etcd )  on cp-1
+    ✗ not running   ▲ 2 pods Pending"
   `);
   const notes = [cause('cp-1/kube-scheduler', 'exits: unknown flag --policy-config-file')];
-  expect(drawn({ ...stuck, notes }, 6)).toMatch(/\( ✗ scheduler ○○ \).*\n✗ exits: unknown flag --policy-config-file/);
-  expect(drawn(stuck, 1)).toContain('✗ scheduler: not running   ▲ scheduler: 2 Pending');
+  expect(drawn({ ...stuck, notes }, 6)).toMatch(
+    /\( ✗ scheduler ○ 2 pods \).*\n✗ exits: unknown flag --policy-config-file/,
+  );
 });
 
-test('each copy has a sign, and the word of a component stands below it if its pill has no room', () => {
+test('each copy has a sign, and the word of a component stands below it', () => {
   const three = plane(['cp-1', 'cp-2', 'cp-3']);
   const etcd: Component = {
     ...three.etcd,
@@ -75,7 +123,7 @@ test('each copy has a sign, and the word of a component stands below it if its p
     copies: three.etcd.copies.map((copy, index) => (index > 0 ? { ...copy, ...broken('down') } : copy)),
   };
   const scene = machines({ plane: { ...three, etcd } });
-  expect(drawn(scene, 6)).toMatch(/scheduler ◆●● .*✗ etcd ◆✗✗ no majority/);
+  expect(drawn(scene, 6)).toMatch(/scheduler ◆●● .*✗ etcd ◆✗✗ \)\n {55,}✗ no majority/);
   expect(drawn(scene, 6, 64)).toMatch(/✗ etcd ◆✗✗\n {45,}✗ no majority/);
 });
 
@@ -95,33 +143,16 @@ test('a wire leads only to a node with a pod that gets traffic, and a stale one 
   expect(drawn(staleRule(), 9)).toMatch(/node-3 ─+[✗▾]/);
 });
 
-test('objects stand below the control plane, and each control on its thing', () => {
-  const deployment = owner('Deployment', 'web', []);
+test('objects stand below the control plane, with the details that are the subject', () => {
   const today = thing('setting', 'ConfigMap', 'today', [detail('value', 'SPECIAL', 'brownie')]);
-  const touch = { label: '', verb: '', line: '' };
-  const controls: PictureControl[] = [
-    { kind: 'replicas', at: deployment.key, name: 'web', count: 3, fewer: touch, more: touch },
-    { kind: 'switch', at: 'node-2', name: 'node-2', isOn: true, ...touch },
-    { kind: 'switch', at: 'cp-1/etcd', name: 'etcd', isOn: true, ...touch },
-  ];
-  const scene = website(undefined, { objects: [deployment, today], askedDetails: ['value'] });
-  const rows = drawByNode(scene, { width: 78, height: 10, theme, controls });
-  expect(drawn(scene, 10)).toContain('SPECIAL=brownie');
-  const touched = rows.flatMap(({ spots = [], text }) =>
-    spots.flatMap(({ click, from, to }) => (click.kind === 'touch' ? `${text.slice(from, to)} ${click.key}` : [])),
-  );
-  expect(touched).toEqual([
-    '[stop] switch node-2 node-2',
-    '[stop] switch cp-1/etcd etcd',
-    `[−] fewer ${deployment.key}`,
-    `[+] more ${deployment.key}`,
-  ]);
+  const scene = website(undefined, { objects: [owner('Deployment', 'web', []), today], askedDetails: ['value'] });
+  expect(drawn(scene, 7)).toMatch(/etcd.*\nDeployment web.*ConfigMap today.*SPECIAL=brownie$/);
 });
 
 test('a node shows what is reserved on it, also in the fewest rows', () => {
   const load = detail('resource', 'cpu', '3.1 of 4', { share: 0.78 });
   const scene = machines({ nodes: [node('node-1', [], { details: [load] })], askedDetails: ['resource'] });
-  for (const height of [1, 4, 8]) expect(drawn(scene, height)).toContain('3.1 of 4');
+  for (const height of [5, 7, 12]) expect(drawn(scene, height)).toContain('3.1 of 4');
 });
 
 test('the gauge of a node tells what is used from what is only reserved', () => {
@@ -137,7 +168,7 @@ test('a value that is never drawn has dots in its place', () => {
 
 test('a cause is in sight at every height', () => {
   const scene = { ...staleRule(), notes: [cause('node-2/kubelet', 'its certificate has expired')] };
-  for (let height = 1; height <= 20; height++)
+  for (let height = 6; height <= 20; height++)
     expect(drawn(scene, height, 58)).toContain('its certificate has expired');
 });
 
@@ -163,7 +194,11 @@ test('in any room and with any name, no row exceeds the room', () => {
   };
   const sizes = [fc.integer({ min: 20, max: 200 }), fc.integer({ min: 0, max: 40 })] as const;
   const names = fc.oneof(fc.string({ unit: 'binary' }), fc.constant('n'.repeat(63)));
-  fc.assert(fc.property(...sizes, names, fc.boolean(), fc.boolean(), check), { seed: 1, numRuns: 150 });
+  fc.assert(fc.property(...sizes, names, fc.boolean(), fc.boolean(), check), {
+    seed: 1,
+    numRuns: 150,
+    endOnFailure: true,
+  });
 });
 
 test.each([true, false])('every sign has an ASCII form (large: %s)', (isLarge) => {
@@ -174,5 +209,5 @@ test.each([true, false])('every sign has an ASCII form (large: %s)', (isLarge) =
 
 test('among several workloads, a pod without room for its whole name keeps that of its workload', () => {
   const scene = website([[web('j424v')], [web('cp2np', 'ready', { group: 'wordpress-mysql' })], []]);
-  expect(drawn(scene, 6)).toContain('● wordpress-mysql');
+  expect(drawn(scene, 6)).toContain('● wordpress-mys…cp2np');
 });

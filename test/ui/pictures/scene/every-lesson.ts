@@ -17,14 +17,14 @@ import { cells } from '../../../../src/ui/words/line.ts';
 const theme = createTheme({ hasColour: true, isAscii: false });
 const [red, yellow] = ['\x1b[31m', '\x1b[33m'];
 
-/** The scene's room at 80×24 with a long output and with a short one, and in a large window. */
+/** The room of a scene and of a close-up at 80×24, and that of a large window. */
 const rooms = [
-  { width: 78, height: 1 },
-  { width: 78, height: 6 },
+  { width: 78, height: 7 },
+  { width: 78, height: 8 },
   { width: 118, height: 18 },
 ] as const;
 
-const linesOf = (scene: Scene, room: (typeof rooms)[number] = rooms[1]) =>
+const linesOf = (scene: Scene, room: (typeof rooms)[number] = rooms[0]) =>
   drawScene(scene, { ...room, theme }).map(({ text }) => text);
 
 const drawnThingsOf = (scene: Scene): Thing[] => (isOfCluster(scene) ? thingsOf(scene) : []);

@@ -51,8 +51,8 @@ test('nodes show their taints and the labels that a DaemonSet selects by', async
   ]);
   expect(asked.objects.map(placementOf)).toEqual([['nodeSelector disk=ssd', 'tolerates team=a']]);
   expect(drawn(asked, 9)).toMatch(/taint team=b .* taint .*\n.*disk=ssd .* …control-plane/);
-  expect(drawn(asked, 4)).toMatch(/taint team=b .* …control-plane/);
-  expect(drawn(asked, 9)).toContain('[ DaemonSet agent · 1/1 ] +1 that would not be replaced');
+  expect(drawn(asked, 5)).toMatch(/taint team=b .* …control-plane/);
+  expect(drawn(asked, 9)).toContain('DaemonSet agent · 1/1  +1 that would not be replaced');
   const [unasked, secret] = [await scene([]), await scene(['taints'], true)];
   expect([...unasked.nodes, ...unasked.objects].map(placementOf)).toEqual([[], [], [], []]);
   expect([...secret.nodes, ...secret.objects].map(placementOf)).toEqual([...Array(4).fill(['taints: ?']), []]);

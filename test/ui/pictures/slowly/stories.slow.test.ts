@@ -54,6 +54,24 @@ test('a container that a command has ended is restarted, and a command that ends
   expect(kinds()).toMatch(/^ended .*started/);
 });
 
+test('no pod stands on a node before the hop in which the scheduler chooses', async () => {
+  await withWeb();
+  await type('kubectl scale deployment web --replicas=0');
+  await type('kubectl scale deployment web --replicas=3');
+  const found = story()!;
+  const chosenAt = found.hops.findIndex(({ kind }) => kind === 'bound');
+  const world = found.start.fork();
+  const countsAt = (index: number) => {
+    runAllSteps(followInPieces(world, found.inputs, found.hops[index]!.atUs));
+    const { nodes, plane } = sceneAtHop(subjectOf(world, undefined, 'en'), found, index);
+    return { placed: nodes.flatMap(({ pods }) => pods.listed).length, waiting: plane.waiting.total };
+  };
+  expect([countsAt(chosenAt - 1), countsAt(chosenAt)]).toEqual([
+    { placed: 0, waiting: 3 },
+    { placed: 3, waiting: 0 },
+  ]);
+});
+
 test(
   'a new replica goes from the user to kube-proxy, also when the trace has long forgotten it',
   VARIATION,
@@ -78,7 +96,7 @@ test(
       'The kubelet of NODE starts pod POD.',
       'The kubelet of NODE reports pod POD as Ready.',
       'The EndpointSlice controller adds pod POD to Service web.',
-      'kube-proxy rewrites the rules for Service web on 4 nodes.',
+      'kube-proxy rewrites the rules for Service web on the nodes.',
     ]);
     const [, node, end] = /elige (\S+) para web-…-(\w+)/.exec(sentences('es').join()) ?? [];
     expect(story()?.hops.map(({ facts }) => facts[0]?.hop?.to.replace('cp-1/', ''))).toEqual([

@@ -11,11 +11,12 @@ const lastDrawn = memoizeLast<Row[]>();
 
 /** @returns at most `room.height` rows of at most `room.width` cells. Most frames change only the clock or the prompt, and get the last result. */
 export function drawByNode(scene: ByNodeScene, room: SceneRoom): Row[] {
-  const { controls, height, isLarge, theme, traffic, width } = room;
-  return lastDrawn([scene, controls, height, isLarge, theme, traffic, width], () =>
-    // Solid blocks have no room for details, so a scene whose subject they are keeps the usual print.
-    isLarge && !hasAskedDetails(scene) ? drawLarge(scene, room) : drawUsual(scene, room),
-  );
+  const { height, held, isLarge, theme, traffic, width } = room;
+  return lastDrawn([scene, height, held, isLarge, theme, traffic, width], () => {
+    // Solid blocks have no room for details, so a scene whose subject they are keeps the usual print while that fits.
+    const usual = isLarge && !hasAskedDetails(scene) ? [] : drawUsual(scene, room);
+    return isLarge && usual.length === 0 ? drawLarge(scene, room) : usual;
+  });
 }
 
 function hasAskedDetails({ askedDetails, nodes }: ByNodeScene): boolean {

@@ -1,11 +1,11 @@
 /** Draws the ways to the API server, and what travels: a message or a request is a thick line with a head that moves from its sender to its receiver. */
 
 import type { TrafficView } from '../../../cluster/time/traffic-view.ts';
+import { podCalledBy } from '../../../pictures/scene/by-node/links.ts';
 import { recentHops } from '../../../pictures/scene/by-node/messages.ts';
 import { cellsAlong, type Point } from '../../canvas.ts';
 import type { Style } from '../../theme.ts';
 import { styleOfRevision } from '../parts/look.ts';
-import { podCalledBy } from './links.ts';
 import type { Sketch } from './sketch.ts';
 
 /** @returns the corners of a way that joins two cells along the row `y` */

@@ -8,6 +8,8 @@ import type { Words } from './words.ts';
 export interface NodeBrush extends Brush {
   readonly scene: ByNodeScene;
   readonly words: Words;
+  /** The pods belong to several workloads, so their names say which. */
+  readonly isMixed?: boolean;
 }
 
 export interface Sketch extends NodeBrush {

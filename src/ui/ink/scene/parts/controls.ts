@@ -15,11 +15,13 @@ import { type Phrase, paintPhrase, type Span, separated, span, widthOf } from '.
 import { partWordsIn } from './words.ts';
 
 /**
- * `[add a pod] [remove one] [delete …bv8tx] [power off node-1]`, in the order of the controls. Of those that every pod has, only the first pod's are there.
+ * `[add a pod] [remove one] [delete …bv8tx] [power off node-1]`: the replicas, and then the others in their order. Of those that every pod has, only the first pod's are there.
  * A narrow row keeps first the switches that are off, so that they can be turned on again, and then one control of each sort.
  */
 export function controlsRow(controls: readonly PictureControl[], width: number, theme: Theme): Row {
-  const offered = controlsLeftOut(controls, []);
+  const offered = controlsLeftOut(controls, []).toSorted(
+    (a, b) => Number(b.kind === 'replicas') - Number(a.kind === 'replicas'),
+  );
   const namesWorkloads = offered.filter(({ kind }) => kind === 'replicas').length > 1;
   const rankOf = (control: PictureControl) =>
     control.kind === 'switch' && !control.isOn

@@ -10,7 +10,7 @@ import { otherProgramsOf } from '../../facts/machines/parts.ts';
 import { linksOfUse } from '../../facts/objects/use-links.ts';
 import { lackingPodsOf } from '../../facts/pods/owner-of.ts';
 import { podsOf, podThingsOf, unlistedPodsOf } from '../../facts/pods/pod-of.ts';
-import { type ControlPlane, type DetailKind, isFault, type NodeBox } from '../../facts/thing.ts';
+import { type ControlPlane, type DetailKind, isFault, type NodeBox, type Pod, working } from '../../facts/thing.ts';
 import { callersOf } from '../../facts/traffic/callers.ts';
 import { entranceThingOf } from '../../facts/traffic/entrances.ts';
 import { effectsOf, hasEntry } from '../../subject/entries.ts';
@@ -24,10 +24,12 @@ import { knownTrafficOf } from '../secrecy/known-links.ts';
 import { withoutSecrets } from '../secrecy/without-secrets.ts';
 import { boxesOf } from './boxes.ts';
 import { contentsOf } from './contents.ts';
+import { componentsOf } from './signs.ts';
 
 const mostVisitors = 2;
 
-export function byNodeOf(subject: Subject): ByNodeScene {
+/** @param unplaced  the keys of pods that are drawn without their node, because a replay has yet to tell of the scheduler's choice */
+export function byNodeOf(subject: Subject, unplaced: readonly string[] = []): ByNodeScene {
   const { entries, language, world } = subject;
   const machines = machinesOf(subject);
   const callers = callersOf(subject)
@@ -38,7 +40,7 @@ export function byNodeOf(subject: Subject): ByNodeScene {
   const alive = contents.pods.filter((pod) => !isOver(pod));
   // Finished pods matter only on the stage, or while no others exist.
   const listed = alive.length > 0 && !hasEntry(entries, 'stage') ? alive : contents.pods;
-  const own = podThingsOf(subject, listed, 3);
+  const own = podThingsOf(subject, listed, 3).map((pod) => (unplaced.includes(pod.key) ? asWaiting(pod) : pod));
   // A component's pod that is deleted or outlives its object is no pod of the user's.
   const unlisted = unlistedPodsOf(subject).filter(
     ({ group, key }) => !isOfSystem(key.split('/')[1]) || (group !== '' && own.some((pod) => pod.group === group)),
@@ -77,6 +79,7 @@ export function byNodeOf(subject: Subject): ByNodeScene {
     language,
     visitors,
     entrances: contents.entrances.map((way) => way.map((target) => entranceThingOf(subject, target, callers))),
+    isWayPassing: contents.isWayPassing,
     proxy: hasEntry(entries, 'rules') ? traffic.proxy : undefined,
     dns: hasDns ? entranceThingOf(subject, 'dns', callers) : undefined,
     nodes,
@@ -98,17 +101,16 @@ export function byNodeOf(subject: Subject): ByNodeScene {
   return withoutSecrets({ ...scene, links: links.filter(({ from, to }) => keys.has(from) && keys.has(to)) }, subject);
 }
 
+function asWaiting(pod: Pod): Pod {
+  return { ...pod, ...working('Pending'), lifecycle: 'waiting', node: '', details: [] };
+}
+
 /** A lesson about the learner's own objects has the control plane as one box, until a component fails. */
 function showsComponents({ entries, focus }: Machines, plane: ControlPlane, nodes: readonly NodeBox[]): boolean {
-  const { apiServer, controllers, etcd, scheduler } = plane;
-  const parts = [
-    [apiServer, controllers, etcd, scheduler].flatMap((each) => [each, ...each.copies]),
-    nodes.flatMap((node) => node.parts),
-  ];
   return (
     !focus ||
     (focus.programs?.length ?? 0) > 0 ||
     effectsOf(entries).some((effect) => 'opensPlane' in effect) ||
-    parts.flat().some(isFault)
+    [...componentsOf(plane), ...nodes.flatMap(({ parts }) => parts)].some(isFault)
   );
 }

@@ -14,6 +14,7 @@ import { calleesOf } from '../../facts/traffic/callees.ts';
 import type { Caller } from '../../facts/traffic/callers.ts';
 import { isRoute, isService } from '../../facts/traffic/routes.ts';
 import { backendsOf } from '../../facts/traffic/services.ts';
+import { keepsCalling } from '../../facts/traffic/strip.ts';
 import { hasEntry, targetsOfEntries } from '../../subject/entries.ts';
 import { all, targetOf } from '../../subject/objects.ts';
 import { byAge } from '../../subject/pods.ts';
@@ -34,6 +35,7 @@ export interface Contents {
   readonly workloads: readonly (ReplicaSet | WorkloadObject)[];
   /** Targets, each list in the order of a request. */
   readonly entrances: readonly (readonly string[])[];
+  readonly isWayPassing: boolean;
   readonly objects: readonly Thing[];
   readonly furtherCount: number;
 }
@@ -59,6 +61,8 @@ export function contentsOf(subject: Subject, callers: readonly Caller[]): Conten
   // The talk and the first screen are about the components, and name no object but their website's Service.
   const showsObjects = !isStage || focus?.lesson.demo !== undefined;
   const isVisitor = (target: string) => callers.some(({ visitor }) => visitor.key === target);
+  const isExpected = ({ from }: Caller) =>
+    focus?.lesson.requests !== undefined || keepsCalling(world, from) || namedOf(subject).includes(from);
   const [entrances, objects] = [
     entrancesOf(subject, callers, chosen),
     showsObjects ? objectsOf(subject, ofChosen).filter((target) => !isVisitor(target)) : [],
@@ -67,6 +71,8 @@ export function contentsOf(subject: Subject, callers: readonly Caller[]): Conten
     pods: [...new Set([...(showsAll ? all(world, 'Pod').filter(isOfUsers) : []), ...pods])],
     workloads: [...new Set([...(showsAll ? workloadsOfUsers(subject) : []), ...named])],
     entrances: entrances.slice(0, mostEntrances),
+    isWayPassing:
+      !isStage && !chosen.some((target) => isService(target) || isRoute(target)) && !callers.some(isExpected),
     objects: [
       ...objects.slice(0, mostObjects).map((target) => thingOf(subject, target)),
       ...addons.map((addon) => withoutPods(subject, addon)),

@@ -41,6 +41,7 @@ const legend: readonly (readonly [sign: string, meaning: keyof Text['help']['sig
   ['◆ ★ ▼', 'revision', 'unrevealed'],
   ['─▸', 'wire', 'unrevealed'],
   ['╌▸', 'staleWire', 'warning'],
+  ['[…]', 'control', 'unrevealed'],
   [goalSigns.kept, 'kept', 'warning'],
   [goalSigns.met, 'passed', 'good'],
   [standingSigns.placed, 'placed', 'off'],

@@ -1,6 +1,7 @@
 /** Draws the arrangement by node, from top to bottom: the visitors with what they call, the nodes, and the control plane. */
 
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
+import { networkFaultsOf } from '../../../pictures/scene/by-node/links.ts';
 import type { ByNodeScene } from '../../../pictures/scene/cluster-scene.ts';
 import { levelsOf } from '../../../pictures/scene/levels.ts';
 import { type Drawing, type Shape, type Size, stateWords, type Wire } from '../../frame/drawing.ts';
@@ -97,10 +98,9 @@ function withObjects(context: NodeContext, scene: ByNodeScene, width: number): P
 function clusterPiece(context: NodeContext, scene: ByNodeScene, width: number): Piece {
   const way = wayPiece(context, scene, width);
   const wired = scene.entrances.length > 0 ? (context.isTight ? 18 : 26) : 10;
-  const faults = [
-    ...new Map(scene.links.filter(({ kind }) => kind === 'network').map((link) => [link.word, link])).values(),
-  ];
-  const captions = faults.map((fault) => text(stateWords(fault), 'title', { tone: fault.health, most: width }));
+  const captions = networkFaultsOf(scene).map((fault) =>
+    text(stateWords(fault), 'title', { tone: fault.health, most: width }),
+  );
   return stack(
     [
       way,

@@ -1,6 +1,7 @@
 /** A node is a box around its pods, with its programs below them. */
 
 import { isFault, isTrouble, type NodeBox, type Pods, type Thing } from '../../../pictures/facts/thing.ts';
+import { byNodeWords } from '../../../pictures/scene/by-node/words.ts';
 import type { ByNodeScene } from '../../../pictures/scene/cluster-scene.ts';
 import { glyphs } from '../../../words/health.ts';
 import { boxPiece, marginOf } from '../shapes/card.ts';
@@ -10,7 +11,6 @@ import { detailsPiece, statePiece } from '../shapes/details.ts';
 import { enclosed, flow, nothing, type Piece, padded, row, space, stack, text, within } from '../shapes/piece.ts';
 import { podsPiece, roomForPods } from '../shapes/pod.ts';
 import { isPointedAt, type NodeContext } from './form.ts';
-import { byNodeWords } from './words.ts';
 
 const mostInRow = 4;
 

@@ -8,6 +8,8 @@ import {
   type Pods,
   type Thing,
 } from '../../../pictures/facts/thing.ts';
+import { componentsOf } from '../../../pictures/scene/by-node/signs.ts';
+import { byNodeWords } from '../../../pictures/scene/by-node/words.ts';
 import type { ByNodeScene } from '../../../pictures/scene/cluster-scene.ts';
 import { glyphs } from '../../../words/health.ts';
 import { stateWords } from '../../frame/drawing.ts';
@@ -31,7 +33,6 @@ import {
 import { podsPiece } from '../shapes/pod.ts';
 import { isPointedAt, type NodeContext } from './form.ts';
 import { partPiece } from './nodes.ts';
-import { byNodeWords } from './words.ts';
 
 const stageStationHeight = 84;
 
@@ -41,12 +42,8 @@ export function planePiece(context: NodeContext, scene: ByNodeScene, width: numb
 }
 
 export function isOneBox(context: NodeContext, { isClosed, plane }: ByNodeScene): boolean {
-  const components = [plane.apiServer, plane.etcd, plane.scheduler, plane.controllers].flatMap((each) => [
-    each,
-    ...each.copies,
-  ]);
   const matters = (thing: Thing) => isTrouble(thing) || thing.isMissing || isPointedAt(context, thing.key);
-  return isClosed || (context.form === 'least' && !components.some(matters));
+  return isClosed || (context.form === 'least' && !componentsOf(plane).some(matters));
 }
 
 function closedPiece(context: NodeContext, plane: ControlPlane, width: number): Piece {
@@ -54,7 +51,7 @@ function closedPiece(context: NodeContext, plane: ControlPlane, width: number): 
   const words = byNodeWords[context.scene.language];
   const title = text(words.controlPlane, context.fonts.name, { looks: 'name' });
   const hosts = machines.map((machine) => partPiece(context, machine, 0));
-  const lacking = missingCount > 0 ? text(words.missing(missingCount), 'text', { tone: 'working' }) : nothing;
+  const lacking = missingCount > 0 ? text(words.lacksPods(missingCount), 'text', { tone: 'working' }) : nothing;
   const face = padded(stack([row([title, ...hosts], 8), lacking], 2), 14, context.isTight ? 5 : 9);
   const box = enclosed(face, outlineOf(context, { ...apiServer, name: words.controlPlane, word: '' }, 'capsule'));
   const pods = podsPiece(context, 'waiting', waiting, width, { showsGroup: true });
@@ -145,7 +142,7 @@ function backlogPiece(context: NodeContext, { key }: Component, pods: Pods | und
   if (!pods || pods.total === 0) return nothing;
   const [first] = pods.listed;
   const isMissing = first === undefined;
-  const words = isMissing ? byNodeWords[context.scene.language].missing(pods.total) : `${pods.total} ${first.word}`;
+  const words = isMissing ? byNodeWords[context.scene.language].lacksPods(pods.total) : `${pods.total} ${first.word}`;
   const small: NodeContext = {
     ...context,
     level: { ...context.level, pods: pods.total > 4 ? 'counts' : 'signs' },

@@ -1,6 +1,7 @@
 /** What stands above the nodes: the objects that are on no node, and the visitors with what they call. */
 
 import type { Visitor } from '../../../pictures/facts/thing.ts';
+import { byNodeWords } from '../../../pictures/scene/by-node/words.ts';
 import type { ByNodeScene } from '../../../pictures/scene/cluster-scene.ts';
 import { pageSceneWords } from '../../words/scene-words.ts';
 import { cardPiece } from '../shapes/card.ts';
@@ -9,7 +10,6 @@ import { apart, flow, loose, nothing, type Piece, row, stack, text, within } fro
 import { visitorPiece, visitPiece } from '../shapes/visitor.ts';
 import { isPointedAt, type NodeContext } from './form.ts';
 import { partPiece } from './nodes.ts';
-import { byNodeWords } from './words.ts';
 
 /** On the stage, the nodes keep their place whatever stands above them. */
 const stageWayHeight = 50;

@@ -1,6 +1,8 @@
 /** The layout of the stage, which is the arrangement in large print. Its places depend only on its size, so nothing jumps when the cluster changes. */
 
 import type { Thing } from '../../../../pictures/facts/thing.ts';
+import { faultOnWayOf, networkFaultsOf } from '../../../../pictures/scene/by-node/links.ts';
+import { signOfThing } from '../../../../pictures/scene/by-node/signs.ts';
 import { type ByNodeScene, thingsOf } from '../../../../pictures/scene/cluster-scene.ts';
 import { plainLevel } from '../../../../pictures/scene/levels.ts';
 import { glyphs } from '../../../../words/health.ts';
@@ -13,8 +15,6 @@ import { isMoment, noteRows, rowsForMoments } from '../../parts/notes.ts';
 import type { SceneRoom } from '../../parts/room.ts';
 import { Sheet } from '../../parts/sheet.ts';
 import { connect, drawFlights, wayAlong } from '../flights.ts';
-import { faultOnWayOf, networkFaultsOf } from '../links.ts';
-import { signOfThing } from '../signs.ts';
 import type { Sketch } from '../sketch.ts';
 import { wordsIn } from '../words.ts';
 import { isLit, lookOf } from './look.ts';

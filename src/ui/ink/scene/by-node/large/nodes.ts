@@ -1,6 +1,8 @@
 /** The nodes on the stage, with their pods, their kubelet and their kube-proxy. */
 
 import { isTrouble, type NodeBox, type Pod, type State, type Thing } from '../../../../pictures/facts/thing.ts';
+import { wiresOf } from '../../../../pictures/scene/by-node/links.ts';
+import { namesOfPart, signOfThing, withTroubleKept, worstOf } from '../../../../pictures/scene/by-node/signs.ts';
 import { podSigns } from '../../../../pictures/scene/signs.ts';
 import { cells } from '../../../../words/line.ts';
 import type { Point } from '../../../canvas.ts';
@@ -15,8 +17,6 @@ import {
   writeLabel,
 } from '../../../shapes.ts';
 import { stateStyles, styleOfRevision } from '../../parts/look.ts';
-import { wiresOf } from '../links.ts';
-import { namesOfPart, signOfThing, withTroubleKept, worstOf } from '../signs.ts';
 import type { Sketch } from '../sketch.ts';
 import { isLit, labelStyleOf, lookOf } from './look.ts';
 

@@ -1,6 +1,7 @@
 /** A component of the control plane on the stage: a box with its copies, or with the pods that wait for it. */
 
 import { type Component, type Copy, isTrouble, type Pod } from '../../../../pictures/facts/thing.ts';
+import { signOfCopy } from '../../../../pictures/scene/by-node/signs.ts';
 import { podSigns } from '../../../../pictures/scene/signs.ts';
 import {
   type Area,
@@ -14,7 +15,6 @@ import {
 } from '../../../shapes.ts';
 import { solidStyle } from '../../../theme.ts';
 import { stateStyles } from '../../parts/look.ts';
-import { signOfCopy } from '../signs.ts';
 import type { NodeBrush, Sketch } from '../sketch.ts';
 import { isLit, labelStyleOf, lookOf } from './look.ts';
 import { drawPod } from './nodes.ts';

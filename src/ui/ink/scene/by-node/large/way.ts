@@ -1,13 +1,13 @@
 /** The top row of the stage: the DNS, the visitor, and what it calls. */
 
 import { isFault, isTrouble, type Link, type Thing, type Visitor } from '../../../../pictures/facts/thing.ts';
+import { endsBetween, podCalledBy, wiresOf } from '../../../../pictures/scene/by-node/links.ts';
+import { signOfThing } from '../../../../pictures/scene/by-node/signs.ts';
 import { glyphs } from '../../../../words/health.ts';
 import type { Point } from '../../../canvas.ts';
 import { type Area, drawBlock, writeLabel } from '../../../shapes.ts';
 import type { Style } from '../../../theme.ts';
 import { stateStyles, styleOfRevision } from '../../parts/look.ts';
-import { endsBetween, podCalledBy, wiresOf } from '../links.ts';
-import { signOfThing } from '../signs.ts';
 import type { Sketch } from '../sketch.ts';
 import { isLit, lookOf } from './look.ts';
 import type { Door } from './nodes.ts';

@@ -1,21 +1,22 @@
-/** Turns the troubles that have no room at their things into notes, so that a small picture still says them. */
-import { isFault, isTrouble, type NodeBox, type State, type Thing } from '../../../../pictures/facts/thing.ts';
+/** Turns the troubles that have no room at their things into notes, so that a small picture still says them whole. */
+import {
+  type Detail,
+  isFault,
+  isTrouble,
+  type NodeBox,
+  type State,
+  type Thing,
+} from '../../../../pictures/facts/thing.ts';
+import { networkFaultsOf } from '../../../../pictures/scene/by-node/links.ts';
 import type { Note } from '../../../../pictures/scene/cluster-scene.ts';
 import { isMoment } from '../../parts/notes.ts';
-import { networkFaultsOf } from '../links.ts';
 import type { NodeBrush } from '../sketch.ts';
 import { askedDetailsOf } from './nodes.ts';
 import { troubleOf } from './plane.ts';
+import { textOfPod } from './pods.ts';
 
-/** What the picture says without notes. */
-export interface Said {
-  readonly componentWords: boolean;
-  readonly machines: boolean;
-  readonly waiting: boolean;
-  /** The number of each node's details. */
-  readonly details: number;
-  readonly stateOf: (node: NodeBox) => boolean;
-}
+/** The things and details whose words stand in the picture. */
+export type Said = readonly (Detail | Thing)[];
 
 const symptom = ({ health }: Pick<State, 'health'>, at: string | undefined, text: string): Note[] =>
   text === '' ? [] : [{ moment: 'symptom', health, at, text }];
@@ -31,6 +32,7 @@ export function notesOf(brush: NodeBrush, said: Said): Note[] {
     ...ofPlane(brush, said),
     ...ofParts(brush),
     ...scene.nodes.flatMap((node) => ofNode(node, brush, said)),
+    ...ofPods(brush, said),
   ];
   const own = (moment: Note['moment']) => scene.notes.filter((note) => note.moment === moment);
   const isNew = ({ at, text }: Note) => !scene.notes.some((note) => note.at === at && note.text.includes(text));
@@ -41,22 +43,23 @@ function ofPlane(brush: NodeBrush, said: Said): Note[] {
   const { scene, words } = brush;
   const { apiServer, controllers, etcd, machines, missingCount, scheduler, waiting } = scene.plane;
   const components = scene.isClosed ? [] : [scheduler, controllers, apiServer, etcd];
-  const stuck = said.waiting ? undefined : waiting.listed.find(isFault);
+  // Below a closed control plane, the pods that wait have a row of their own.
+  const stuck = scene.isClosed ? undefined : waiting.listed.find(isFault);
   // Pods are wanted and wait for a moment after every change, which is no trouble while the controllers work.
   const lacksPods = missingCount > 0 && (controllers.health !== 'good' || scene.isClosed);
   return [
     ...components.flatMap((component) => {
       const fault = component.copies.find(isFault);
       if (fault && component.health === 'good') return symptom(fault, component.key, component.word);
-      return said.componentWords ? [] : symptom(component, component.key, troubleOf(component, brush));
+      return said.includes(component) ? [] : symptom(component, component.key, troubleOf(component, brush));
     }),
-    ...(stuck ? symptom(stuck, scene.isClosed ? undefined : scheduler.key, `${waiting.total} ${stuck.word}`) : []),
+    ...(stuck ? symptom(stuck, undefined, `${words.pods(waiting.total)} ${stuck.word}`) : []),
     ...(lacksPods
       ? symptom({ health: 'warning' }, scene.isClosed ? undefined : controllers.key, words.lacksPods(missingCount))
       : []),
-    ...(said.machines
-      ? []
-      : machines.filter(isTrouble).flatMap((machine) => symptom(machine, machine.key, machine.word))),
+    ...machines
+      .filter((machine) => isTrouble(machine) && !said.includes(machine))
+      .flatMap((machine) => symptom(machine, machine.key, machine.word)),
   ];
 }
 
@@ -72,11 +75,25 @@ function ofParts({ scene, words }: NodeBrush): Note[] {
 }
 
 function ofNode(node: NodeBox, brush: NodeBrush, said: Said): Note[] {
-  const unsaid = askedDetailsOf(node, brush).slice(said.details);
+  const unsaid = askedDetailsOf(node, brush).filter((detail) => !said.includes(detail));
   return [
-    ...(isTrouble(node) && !said.stateOf(node) ? symptom(node, node.key, node.word) : []),
+    ...(isTrouble(node) && !said.includes(node) ? symptom(node, node.key, node.word) : []),
     ...unsaid.flatMap(({ health = 'good', word = '' }) =>
       isFault({ health }) ? symptom({ health }, node.key, word) : [],
     ),
   ];
+}
+
+/** Pods that fail alike share a note, unless one of them has its status in the picture: `…cnvzx: CreateContainerConfigError`, `3 pods: OOMKilled`. */
+function ofPods(brush: NodeBrush, said: Said): Note[] {
+  const faults = brush.scene.nodes.flatMap(({ pods }) => pods.listed.filter(isFault));
+  return faults.flatMap((pod) => {
+    const alike = faults.filter(({ word }) => word === pod.word);
+    if (alike[0] !== pod || pod.word === '' || alike.some((each) => said.includes(each))) return [];
+    return symptom(
+      pod,
+      undefined,
+      `${alike.length > 1 ? brush.words.pods(alike.length) : textOfPod(pod, brush)}: ${pod.word}`,
+    );
+  });
 }

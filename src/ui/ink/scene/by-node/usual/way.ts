@@ -1,16 +1,16 @@
 /** The top row in usual print: the visitor, what it calls, and the wires from there to the nodes. */
-import { isTrouble, type NodeBox, type Thing } from '../../../../pictures/facts/thing.ts';
+
+import { isTrouble, type NodeBox, type Thing, unrevealed } from '../../../../pictures/facts/thing.ts';
+import { endsBetween, podCalledBy, wiresOf } from '../../../../pictures/scene/by-node/links.ts';
 import { signOfLink } from '../../../../pictures/scene/signs.ts';
 import { glyphs } from '../../../../words/health.ts';
 import type { Point } from '../../../canvas.ts';
 import { type Area, middleOf } from '../../../shapes.ts';
-import { controlsOn } from '../../parts/controls.ts';
 import { stateStyles } from '../../parts/look.ts';
 import { firstThatFits, isEmpty, type Phrase, separated, span, widthOf } from '../../parts/phrase.ts';
 import { pillOf } from '../../parts/things.ts';
 import { answerOf, stripOf, visitorName } from '../../parts/visitor.ts';
 import { wayAlong } from '../flights.ts';
-import { endsBetween, podCalledBy, wiresOf } from '../links.ts';
 import type { NodeBrush, Sketch } from '../sketch.ts';
 
 export interface Way {
@@ -45,11 +45,8 @@ function arrowBetween(from: Thing | undefined, to: Thing | undefined, { scene }:
 export function wayOf(brush: NodeBrush, width: number, centre: number): Way {
   const [[visitor], [whole = []]] = [brush.scene.visitors, brush.scene.entrances];
   if (!visitor && whole.length === 0) return { phrase: [], door: centre };
-  const name = visitor ? separated([visitorName(visitor, brush), controlsOn(visitor, brush)]) : [];
+  const name = visitor ? visitorName(visitor, brush) : [];
   const hasStrip = visitor !== undefined && visitor.visits.length > 0;
-  // A visitor without a strip has only its answer to show how it fares.
-  const own =
-    visitor && !hasStrip ? separated([name, answerOf(visitor, Math.floor(width / 4), brush.scene.language)]) : name;
   // The strip needs the room more than the word of a Service that is well.
   const quiet = whole.map((thing) =>
     hasStrip && width < wordsFrom && !isTrouble(thing) ? { ...thing, word: '' } : thing,
@@ -57,18 +54,26 @@ export function wayOf(brush: NodeBrush, width: number, centre: number): Way {
   const forms = [quiet, quiet.slice(-1)].flatMap((things) => [false, true].map((isBrief) => ({ things, isBrief })));
   for (const { isBrief, things } of [...forms, { things: [], isBrief: true }]) {
     const called = separated([arrowBetween(visitor, things[0], brush), entranceOf(things, brush, isBrief)]);
-    const free = width - widthOf(own) - widthOf(called) - (visitor ? 2 : 0);
+    const free = width - widthOf(name) - widthOf(called) - (visitor ? 2 : 0);
     if (free < (hasStrip ? shortestStrip : 0)) continue;
-    const half = Math.ceil(widthOf(entranceOf(things.slice(-1), brush, isBrief)) / 2);
-    const wanted = centre + half - widthOf(called) - widthOf(own) - (visitor ? 2 : 0);
-    const length = Math.min(free, Math.max(hasStrip ? shortestStrip : 0, wanted));
+    // The word of the Service comes and goes, so its name stands in the middle, and the word grows to the right.
+    const wordless = things.slice(-1).map((thing) => ({ ...thing, ...unrevealed, key: '' }));
+    const half =
+      widthOf(entranceOf(things.slice(-1), brush, isBrief)) -
+      Math.floor(widthOf(entranceOf(wordless, brush, isBrief)) / 2);
+    const wanted = centre + half - widthOf(called) - widthOf(name) - (visitor ? 2 : 0);
+    const length = Math.min(
+      free,
+      hasStrip ? Math.max(shortestStrip, wanted) : isEmpty(called) ? 0 : Math.max(0, wanted),
+    );
     const filler = hasStrip
       ? stripOf(visitor, length)
-      : [span((isEmpty(own) || isEmpty(called) ? ' ' : '─').repeat(length), 'border')];
+      : [span((isEmpty(name) || isEmpty(called) ? ' ' : '─').repeat(length), 'border')];
     const start = hasStrip
-      ? separated([own, filler, called])
-      : [...own, span(visitor ? '  ' : ''), ...filler, ...called];
-    const answer = hasStrip ? answerOf(visitor, width - widthOf(start) - 2, brush.scene.language) : [];
+      ? separated([name, filler, called])
+      : [...name, span(visitor && !isEmpty(called) ? '  ' : ''), ...filler, ...called];
+    // The answer comes last, so that its length moves nothing.
+    const answer = visitor ? answerOf(visitor, width - widthOf(start) - 2, brush.scene.language) : [];
     return { phrase: separated([start, answer], span('  ')), door: widthOf(start) - half };
   }
   return { phrase: firstThatFits([name], width), door: centre };

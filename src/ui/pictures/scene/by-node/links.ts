@@ -1,6 +1,6 @@
 /** Picks the links that the arrangement by node draws. */
-import type { Link, Thing } from '../../../pictures/facts/thing.ts';
-import type { ByNodeScene } from '../../../pictures/scene/cluster-scene.ts';
+import type { Link, Thing } from '../../facts/thing.ts';
+import type { ByNodeScene } from '../cluster-scene.ts';
 
 /** Only the Service of the first entrance has wires, because those of two would share their cells. */
 export function wiresOf({ entrances, links }: ByNodeScene): Link[] {

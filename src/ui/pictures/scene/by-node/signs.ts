@@ -1,6 +1,29 @@
-/** The signs and short names of components, in both prints. */
-import { type Copy, isFault, isTrouble, type Pod, type State, type Thing } from '../../../pictures/facts/thing.ts';
+/** The signs and short names of components, and what stays in sight where a medium has no room for all. */
+
 import { glyphs } from '../../../words/health.ts';
+import {
+  type ControlPlane,
+  type Copy,
+  isFault,
+  isTrouble,
+  type Pod,
+  type State,
+  type Thing,
+} from '../../facts/thing.ts';
+import type { ByNodeScene } from '../cluster-scene.ts';
+
+/** The four components, each before its copies. */
+export function componentsOf({ apiServer, controllers, etcd, scheduler }: ControlPlane): Thing[] {
+  return [apiServer, etcd, scheduler, controllers].flatMap((each) => [each, ...each.copies]);
+}
+
+/** Whether the pods with generated names belong to several workloads. If not, their names need no beginning. */
+export function hasMixedPods({ nodes, plane }: ByNodeScene): boolean {
+  const groups = [...nodes.map(({ pods }) => pods), plane.waiting].flatMap(({ listed }) =>
+    listed.map(({ group }) => group),
+  );
+  return new Set(groups.filter((group) => group !== '')).size > 1;
+}
 
 /** An empty place is a fault, unless nothing has been there yet. */
 export function signOfThing({ health, isMissing }: Thing): string {
