@@ -59,7 +59,7 @@ const en = {
   words:
     '## Words\n\nA word is a command for the tutor itself. Type it at the prompt and press Enter; Tab completes it. The Spanish words always work too. A word may follow a shell command, as in `sleep 20; goal`.\nWords do not work inside a program such as `psql`, because that program gets every line. `help commands` lists the commands of the shell.\n\nThe last column names the modes in which a word works. [The manual](README.md) has a page for each. An exercise counts as a lesson here.',
   mouse:
-    '## Mouse\n\nClick a command in the text to run it, an option to answer a question, or a component to look inside it. You can also click a row of a list, a tab, or a key in the bottom row. The wheel scrolls. In the sandbox, in some steps of a lesson and below a close-up, the row below the picture has controls, such as `[power off node-1]` or `[add a pod]`. A click on one runs a real command. `undo` takes it back, and so does the next key of a talk.',
+    '## Mouse\n\nClick a command in the text to run it, an option to answer a question, or a component to look inside it. You can also click a row of a list, a tab, or a key in the bottom row. The wheel scrolls. In the sandbox, in some steps of a lesson and below a close-up, the row below the picture has controls, such as “power off node-1” or “add a pod”. A click on one runs a real command. `undo` takes it back, and so does the next key of a talk.',
   editor: `## The editor
 
 \`kubectl edit\`, \`systemctl edit\` and \`nano FILE\` open the tutor's editor. Its keys are nano's:
@@ -124,7 +124,7 @@ const es: typeof en = {
   words:
     '## Palabras\n\nUna palabra es una orden para el propio tutor. Escríbela, con o sin tilde, y pulsa Enter; Tab la completa. Las palabras en inglés también funcionan siempre. Una palabra puede ir tras un comando de la shell, como en `sleep 20; objetivo`.\nLas palabras no funcionan dentro de un programa como `psql`, porque ese programa recibe todas las líneas. `help commands` lista los comandos de la shell.\n\nLa última columna dice en qué modos funciona cada palabra. [El manual](README.es.md) tiene una página para cada uno. Aquí un ejercicio cuenta como una lección.',
   mouse:
-    '## Ratón\n\nHaz clic en un comando del texto para ejecutarlo, en una opción para responder a una pregunta, o en un componente para mirar dentro. También puedes hacer clic en una fila de una lista, en una pestaña o en una tecla de la última fila. La rueda desplaza. En el modo libre, en algunos pasos de una lección y bajo una vista de cerca, la fila bajo el dibujo tiene controles, como `[apagar node-1]` o `[añadir un pod]`. Un clic en uno ejecuta un comando real. `deshacer` lo revierte, igual que la siguiente tecla de una charla.',
+    '## Ratón\n\nHaz clic en un comando del texto para ejecutarlo, en una opción para responder a una pregunta, o en un componente para mirar dentro. También puedes hacer clic en una fila de una lista, en una pestaña o en una tecla de la última fila. La rueda desplaza. En el modo libre, en algunos pasos de una lección y bajo una vista de cerca, la fila bajo el dibujo tiene controles, como «apagar node-1» o «añadir un pod». Un clic en uno ejecuta un comando real. `deshacer` lo revierte, igual que la siguiente tecla de una charla.',
   editor: `## El editor
 
 \`kubectl edit\`, \`systemctl edit\` y \`nano FILE\` abren el editor del tutor. Sus teclas son las de nano:

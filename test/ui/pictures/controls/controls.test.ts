@@ -8,7 +8,7 @@ import { canCompose, compose } from '../../../../src/ui/tutor/app/input/compose.
 import { touch } from '../../../../src/ui/tutor/app/input/touch.ts';
 import { createState } from '../../../../src/ui/tutor/app/statechart/state.ts';
 import type { Tutor } from '../../../../src/ui/tutor/app/tutor.ts';
-import { offeredControls } from '../../../../src/ui/tutor/app/views/offered-controls.ts';
+import { controlsInRow, offeredControls } from '../../../../src/ui/tutor/app/views/offered-controls.ts';
 import { POLICIES } from '../../../../src/ui/tutor/core/policy.ts';
 
 const workload = (kind: string, replicas?: number, namespace = 'default') =>
@@ -63,6 +63,16 @@ test.each([
   ['a talk', modelOf({ policy: POLICIES.talk }), true, false],
 ])('%s decides whether controls and composing are offered', (_, model, hasControls, composes) => {
   expect([offeredControls(model), canCompose(model)]).toEqual([hasControls ? controls : [], composes]);
+});
+
+test('the terminal has a row of controls in the sandbox, below a close-up, and where a lesson lists them', () => {
+  const countIn = (kind: string, own: readonly object[], changes: object = {}) =>
+    controlsInRow(modelOf({ cluster: { history: {}, shownControls: () => own, scene: () => ({ kind }) }, ...changes }))
+      .length;
+  expect(countIn('byNode', controls)).toBe(0);
+  expect(countIn('closeUp', controls)).toBe(1);
+  expect(countIn('byNode', [{ ...controls[0], isListed: true }])).toBe(1);
+  expect(countIn('byNode', controls, { policy: POLICIES.sandbox, lesson: undefined })).toBe(1);
 });
 
 /** @returns what the tutor is asked to do */

@@ -153,7 +153,7 @@ test('in the scene, each hop lights the place that acts, with a sentence that fi
       "kubelet: 6/9 Los kubelets arrancan 6 pods.",
       "kubelet: 7/9 Los kubelets declaran Ready 6 pods.",
       "controllers: 8/9 El controlador de EndpointSlice añade 6 pods al Service web.",
-      "kube-proxy: 9/9 kube-proxy reescribe en 4 nodos las reglas para el Service.",
+      "kube-proxy: 9/9 kube-proxy reescribe en los nodos las reglas para el Service.",
     ]
   `);
 });

@@ -1,4 +1,5 @@
 /** The arrangement by node while it is being drawn: the sheet, and the ways along which messages and requests travel. */
+import type { Detail, Thing } from '../../../pictures/facts/thing.ts';
 import type { ByNodeScene } from '../../../pictures/scene/cluster-scene.ts';
 import type { Point } from '../../canvas.ts';
 import type { Brush } from '../parts/look.ts';
@@ -11,6 +12,9 @@ export interface NodeBrush extends Brush {
   /** The pods belong to several workloads, so their names say which. */
   readonly isMixed?: boolean;
 }
+
+/** The things and details whose words stand in the picture. */
+export type Said = readonly (Detail | Thing)[];
 
 export interface Sketch extends NodeBrush {
   readonly sheet: Sheet;

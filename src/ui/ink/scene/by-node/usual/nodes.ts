@@ -19,10 +19,9 @@ import {
   twoSpaces,
   widthOf,
 } from '../../parts/phrase.ts';
-import type { NodeBrush, Sketch } from '../sketch.ts';
+import type { NodeBrush, Said, Sketch } from '../sketch.ts';
 import type { Bands } from './forms.ts';
 import { podRowsOf, rowsNeededBy } from './pods.ts';
-import type { Said } from './symptoms.ts';
 
 /** A node's frame and its padding. */
 const margins = 4;

@@ -20,8 +20,7 @@ import {
   widthOf,
 } from '../../parts/phrase.ts';
 import { connect, wayAlong } from '../flights.ts';
-import type { NodeBrush, Sketch } from '../sketch.ts';
-import type { Said } from './symptoms.ts';
+import type { NodeBrush, Said, Sketch } from '../sketch.ts';
 
 const roles = ['scheduler', 'controllers', 'apiServer', 'etcd'] as const;
 type Role = (typeof roles)[number];

@@ -1,22 +1,12 @@
 /** Turns the troubles that have no room at their things into notes, so that a small picture still says them whole. */
-import {
-  type Detail,
-  isFault,
-  isTrouble,
-  type NodeBox,
-  type State,
-  type Thing,
-} from '../../../../pictures/facts/thing.ts';
+import { isFault, isTrouble, type NodeBox, type State, type Thing } from '../../../../pictures/facts/thing.ts';
 import { networkFaultsOf } from '../../../../pictures/scene/by-node/links.ts';
 import type { Note } from '../../../../pictures/scene/cluster-scene.ts';
 import { isMoment } from '../../parts/notes.ts';
-import type { NodeBrush } from '../sketch.ts';
+import type { NodeBrush, Said } from '../sketch.ts';
 import { askedDetailsOf } from './nodes.ts';
 import { troubleOf } from './plane.ts';
 import { textOfPod } from './pods.ts';
-
-/** The things and details whose words stand in the picture. */
-export type Said = readonly (Detail | Thing)[];
 
 const symptom = ({ health }: Pick<State, 'health'>, at: string | undefined, text: string): Note[] =>
   text === '' ? [] : [{ moment: 'symptom', health, at, text }];
