@@ -186,6 +186,8 @@ export interface Link extends State {
   readonly kind: 'network' | 'traffic' | 'use';
   readonly from: string;
   readonly to: string;
+  /** A packet filter stops the requests on it. If its pod stands inside a wall, the scene ends the link there. */
+  readonly isFiltered?: boolean | undefined;
 }
 
 /** How a visitor's requests went in one cell of its strip. `silent`: it sent none. */

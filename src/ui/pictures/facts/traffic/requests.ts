@@ -122,6 +122,10 @@ export function isLost(way: Way): boolean {
   return hasFailed(way) && way.answer?.isFromServer !== true;
 }
 
+export function wasFiltered(way: Way | undefined): boolean {
+  return way !== undefined && lastLegOf(way).packet?.filters.at(-1)?.passes === false;
+}
+
 /**
  * Where a failed request, or the last call made for it, has ended before it reached a Service's pods.
  * @param stops  the caller's way

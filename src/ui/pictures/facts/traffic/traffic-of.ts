@@ -17,7 +17,7 @@ import { type End, endsOf } from './ends.ts';
 import { faultOfRule, whyUnserved } from './entrances.ts';
 import { refusersOf } from './gateways.ts';
 import { answersNames, namesIn, publicAddressesOf } from './names.ts';
-import { destinationOf, isLost, lastLegOf } from './requests.ts';
+import { destinationOf, isLost, lastLegOf, wasFiltered } from './requests.ts';
 import { isName, isRoute, isService, rulesOf, serviceAt } from './routes.ts';
 import { type Wire, type Wiring, wiringOf } from './wires.ts';
 import { trafficWords } from './words.ts';
@@ -30,6 +30,8 @@ export interface Traffic {
   /** The kube-proxy on the first caller's node, with the state of its rules. */
   readonly proxy?: Thing | undefined;
 }
+
+type LinkState = State & Pick<Link, 'isFiltered'>;
 
 /** A request is drawn for this long after it ended, or after it began if it is still waiting. */
 const tripUs = 1_500_000;
@@ -73,18 +75,19 @@ export function trafficOf(subject: Subject, callers: readonly Caller[], targets:
   };
 }
 
-function link(from: string, to: string, state: State = good('')): Link {
+function link(from: string, to: string, state: LinkState = good('')): Link {
   return { kind: 'traffic', from, to, ...state };
 }
 
 /** From the visitor to what it calls first, and the link on which its last request was lost. */
 function linksOfCaller(world: World): (caller: Caller) => Link[] {
-  return ({ loss, visitor, way }) => {
+  return ({ loss, requests, visitor, way }) => {
     const [first] = way;
     const isThere = first !== undefined && (isName(first) || objectNamed(world.kernel.state, first));
     const sent = isThere && !visitor.isMissing ? [link(visitor.key, first)] : [];
     const from = loss?.from ?? way[way.indexOf(loss?.to ?? '') - 1] ?? visitor.key;
-    return loss ? [...sent, link(from, loss.to, broken(visitor.word))] : sent;
+    const isFiltered = wasFiltered(requests.at(-1));
+    return loss ? [...sent, link(from, loss.to, { ...broken(visitor.word), isFiltered })] : sent;
   };
 }
 
@@ -125,16 +128,18 @@ function reachedByName(subject: Subject, name: string, callers: readonly Caller[
 }
 
 /** A rule that is up to date may still lead to a machine without power, over a cut link, or to a pod that does not answer. */
-function stateOfWire({ language, world }: Subject, service: string, wiring: Wiring, wire: Wire, end: End): State {
+function stateOfWire({ language, world }: Subject, service: string, wiring: Wiring, wire: Wire, end: End): LinkState {
   const [{ caller }, { isGone, node }] = [wiring, end];
   const { hosts, network } = world.kernel.state;
   const words = trafficWords[language];
   if (isGone) return broken(words.gone);
   if (hosts.get(node)?.powered === false) return broken(words.noPower);
-  if (wire.isBlocked) return broken(words.blocked);
+  const last = caller?.requests.findLast((way) => destinationOf(way) === wire.ip);
+  // Only the filters on the caller's node are known in advance.
+  const isStopped = caller?.visitor.health === 'broken' && last === caller.requests.at(-1) && wasFiltered(last);
+  if (wire.isBlocked || isStopped) return { ...broken(words.blocked), isFiltered: true };
   const isSuspect = caller?.visitor.health === 'broken' && wiring.wires.length <= mostExamined;
   if (isSuspect && isClosed(world, service, end.key)) return broken(words.refused);
-  const last = caller?.requests.findLast((way) => destinationOf(way) === wire.ip);
   const hasLost = last && isLost(lastLegOf(last)) && world.now - (last.endedAt ?? world.now) < blamedUs;
   if (hasLost || (caller?.node && isCut(network, caller.node, node))) return broken(words.noAnswer);
   return wire.isStale ? warning(words.oldRules) : good('');

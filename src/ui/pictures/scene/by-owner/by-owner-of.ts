@@ -21,6 +21,7 @@ import { notesOf } from './notes.ts';
 import { type GroupPlan, targetsOfTier } from './plan.ts';
 import { tierOf } from './tier-of.ts';
 import { tiersOf, type Wanted } from './tiers.ts';
+import { stoppedAtWalls } from './walls.ts';
 import { wantedOf } from './wanted.ts';
 
 const mostVisitors = 3;
@@ -72,7 +73,7 @@ export function byOwnerOf(subject: Subject): ByOwnerScene {
     attention: noAttention,
     ...chosenDetailsOf(subject),
   };
-  return withoutSecrets(scene, subject);
+  return stoppedAtWalls(withoutSecrets(scene, subject));
 }
 
 /** Kustomizations are on the laptop, so they stand in a row of their own, before all namespaces. */
