@@ -4,7 +4,6 @@ import { STRIP_SIGNS } from '../../../../lessons/texts/strip-block.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { HISTORY, REVISION } from '../../../../sim/k8s/api/deployment-annotations.ts';
 import type { KubeObject, Pod, Service } from '../../../../sim/k8s/api/types.ts';
-import type { Language } from '../../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import { neutraliseLine } from '../../../words/line.ts';
 import { all, textsAt } from '../../subject/objects.ts';
@@ -93,13 +92,18 @@ function keyOfHash(ownerUid: string, name = ''): string {
   return `${ownerUid}/${name.slice(name.lastIndexOf('-') + 1)}`;
 }
 
+/** In a lesson that teaches, the learner has seen the earlier versions and their answers. Only the newest image is secret there. */
+export function isPastSecret({ focus }: Subject): boolean {
+  return focus?.isSecret === true && focus.lesson.mode !== 'learn';
+}
+
 const lastRevisions = memoizeLast<Map<string, ReadonlyMap<string, Revision>>>();
 
 /** By the keys of the versions. */
 function revisionsIn(subject: Subject, namespace = ''): ReadonlyMap<string, Revision> {
   const { state } = subject.world.kernel;
   const known = lastRevisions(
-    [state, state.steps, state.now, subject.language, subject.focus?.isSecret],
+    [state, state.steps, state.now, subject.language, subject.focus?.isSecret, isPastSecret(subject)],
     () => new Map(),
   );
   const revisions = known.get(namespace) ?? readRevisions(subject, namespace);
@@ -108,9 +112,10 @@ function revisionsIn(subject: Subject, namespace = ''): ReadonlyMap<string, Revi
 }
 
 /** Which workloads a Service picks, their images, and a rollout that has just ended would give a cause away. */
-function readRevisions({ focus, language, world }: Subject, namespace: string): Map<string, Revision> {
+function readRevisions(subject: Subject, namespace: string): Map<string, Revision> {
+  const { focus, world } = subject;
   const isSecret = focus?.isSecret === true;
-  const deletions = isSecret ? [] : deletionsWithin(world, answerSeconds);
+  const deletions = isPastSecret(subject) ? [] : deletionsWithin(world, answerSeconds);
   const lately = new Set(deletions.map(({ object }) => object.owners[0]?.uid));
   const shared = isSecret ? [] : servicesIn(world, namespace).map((service) => rivalsBehind(world, service));
   const families = [
@@ -126,7 +131,7 @@ function readRevisions({ focus, language, world }: Subject, namespace: string): 
           .map((version, place) => ({ ...version, place })),
       ),
   ];
-  return new Map(families.flatMap((versions) => revisionsOf(versions, isSecret, language)));
+  return new Map(families.flatMap((versions) => revisionsOf(subject, versions)));
 }
 
 /** @param lately  the uids of the owners that have lost a pod a moment ago. @returns oldest first */
@@ -156,7 +161,7 @@ function versionsOf(world: World, { kind, metadata }: WorkloadObject, lately: Re
   }));
 }
 
-function revisionsOf(versions: readonly Version[], isSecret: boolean, language: Language): [string, Revision][] {
+function revisionsOf(subject: Subject, versions: readonly Version[]): [string, Revision][] {
   const live = versions.filter(({ isLive }) => isLive);
   const { length } = versionSigns;
   // The signs repeat, so a version takes the next one if an older version still uses its own.
@@ -165,9 +170,15 @@ function revisionsOf(versions: readonly Version[], isSecret: boolean, language: 
     const wanted = versionSigns.map((_, step) => (version.place + step) % length);
     looks.set(version, wanted.find((look) => ![...looks.values()].includes(look)) ?? version.place % length);
   }
-  const imageOf = isSecret ? () => '' : imageAmong(live);
+  const read = imageAmong(live);
+  const newest = Math.max(...versions.map(({ number }) => number));
+  const imageOf = (version: Version) => {
+    const isHidden = isPastSecret(subject) || (subject.focus?.isSecret === true && version.number === newest);
+    const isTaken = !version.isLive && live.some((other) => tagOf(read(other)) === tagOf(read(version)));
+    return isHidden || isTaken ? '' : read(version);
+  };
   const nameOf = (version: Version) => {
-    const revision = podWords[language].revision(version.number);
+    const revision = podWords[subject.language].revision(version.number);
     const isRolling = live.some((other) => other !== version && other.rival === version.rival);
     return version.rival === undefined ? revision : isRolling ? `${version.rival} ${revision}` : version.rival;
   };

@@ -10,6 +10,7 @@ import {
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { revisionsOverTime } from '../pods/pod-of.ts';
+import { isPastSecret } from '../pods/revisions.ts';
 import type { Visit, Visitor } from '../thing.ts';
 import { changedAtUs } from './changes.ts';
 import { type ClientLine, clientLinesOf, failuresLoggedBy } from './client-log.ts';
@@ -214,12 +215,12 @@ function secondsOf(requests: readonly Request[], periodUs: number, nowUs: number
   return seconds;
 }
 
-/** While the cause is secret, the pod that answered would give it away. */
+/** While the past is secret, the pod that answered would give the cause away. */
 function visitReader(subject: Subject): (request: Request | undefined) => Visit {
   const servers = new Map<string, ReturnType<typeof revisionsOverTime>>();
   return (request) => {
     const { outcome = 'silent', server, startUs = 0 } = request ?? {};
-    if (server === undefined || outcome === 'failed' || subject.focus?.isSecret) return { outcome };
+    if (server === undefined || outcome === 'failed' || isPastSecret(subject)) return { outcome };
     const revisionAt = servers.get(server) ?? revisionsOverTime(subject, podOfProcess(server));
     servers.set(server, revisionAt);
     return { outcome, revision: revisionAt(startUs) };

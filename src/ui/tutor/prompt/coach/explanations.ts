@@ -73,7 +73,9 @@ const states: Patterns<'states'> = [
   ['ContainerCreating', /\bContainerCreating\b/],
   ['Terminating', /\d\/\d+ +Terminating\b/],
   ['Completed', /\d\/\d+ +Completed\b/],
-  ['Running', /\s(\d+)\/(?!\1 )\d+ +Running +\d+ /],
+  // A table may catch a pod between two crashes, and the picture shows the next one a moment later.
+  ['justRestarted', /\s(\d+)\/(?!\1 )\d+ +Running +[1-9]\d* /],
+  ['Running', /\s(\d+)\/(?!\1 )\d+ +Running +0 /],
   ['NotReady', /^\S+ +NotReady\b/m],
   ['endpoints', /^Endpoints: |^NAME .* ENDPOINTS /m],
   ['namespace', /deleted from \S+ namespace$/m],

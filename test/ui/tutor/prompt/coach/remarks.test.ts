@@ -137,6 +137,7 @@ test('a patch that succeeds without its misplaced field is explained', () => {
 test('states are found in their column, and a healthy pod has none', () => {
   const ids = (output: string) => statesIn(output, 'en').map(({ id }) => id);
   expect(ids('a   0/1   Running   0   5s\nb   0/1   ErrImagePull   0   5s')).toEqual(['ImagePullBackOff', 'Running']);
+  expect(ids('a   0/1   Running   2 (14s ago)   17s')).toEqual(['justRestarted']);
   expect(ids('a   2/2   Running   0   5s\nError from server: Pending')).toEqual([]);
 });
 
