@@ -7,7 +7,7 @@ import type { Assignment } from '../format/lesson/tasks.ts';
 import type { HintCondition } from '../format/task/goal.ts';
 import type { Prepared } from '../start/prepare.ts';
 import type { AdviceKind } from './advice-keys.ts';
-import type { CommandProgress } from './line-work.ts';
+import type { CommandProgress, NextPart, Wait } from './line-work.ts';
 import type { Moment } from './moments/moment.ts';
 import type { OwnCause } from './own-cause.ts';
 import type { RunState, SavedRun } from './run-state.ts';
@@ -70,6 +70,10 @@ export interface LessonPlay {
   hasBegunStep(): boolean;
   /** @param index  of a command in the open step's text, or in its solution once that is shown. @returns undefined if it has not run, or has run as it is written */
   progressOf(index: number): CommandProgress | undefined;
+  /** @param index  as for `progressOf`. @returns undefined if no `sleep` of that command is due */
+  nextPartOf(index: number): NextPart | undefined;
+  /** Call it before the time of the `sleep` that is next in this command begins to pass. */
+  beginWait(index: number): Wait | undefined;
   /** True if all these conditions hold now. The commands of all tasks count. */
   holds(conditions: readonly HintCondition[]): boolean;
   /** True if the learner has changed more than the steps before the task told them to. */

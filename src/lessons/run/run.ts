@@ -17,7 +17,7 @@ import { type BegunLine, StepWork } from './commands/step-work.ts';
 import { HintGiver } from './hint-giver.ts';
 import { allHold, commandsSeenBy } from './hints.ts';
 import type { Continuation, LessonPlay } from './lesson-play.ts';
-import type { CommandProgress } from './line-work.ts';
+import type { CommandProgress, NextPart, Wait } from './line-work.ts';
 import type { Edit } from './moments/edit.ts';
 import type { Moment, Problem } from './moments/moment.ts';
 import { MomentWatch } from './moments/moment-watch.ts';
@@ -273,6 +273,14 @@ export class Run implements LessonPlay {
     return this.#work.progressOf(this.state.stepIndex, index);
   }
 
+  nextPartOf(index: number): NextPart | undefined {
+    return this.#work.nextPartOf(this.state.stepIndex, index);
+  }
+
+  beginWait(index: number): Wait | undefined {
+    return this.#work.beginWait(this.state.stepIndex, index, (finished) => this.#noteWaited(finished));
+  }
+
   holds(conditions: readonly HintCondition[]): boolean {
     return allHold(conditions, {
       ...this.#core.situation(),
@@ -486,7 +494,10 @@ export class Run implements LessonPlay {
   /** Time alone ends a command whose last piece is a wait. */
   #passTime(): void {
     const finished = this.#work.passTime(this.#core.state.stepIndex);
-    if (finished === undefined) return;
+    if (finished !== undefined) this.#noteWaited(finished);
+  }
+
+  #noteWaited(finished: readonly string[]): void {
     for (const command of finished) this.#evidence.ran(command);
     this.watchers.noteChange();
   }

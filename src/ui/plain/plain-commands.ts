@@ -7,7 +7,7 @@ import type { Commands } from '../tutor/core/channel.ts';
 import { readWord, wordsOf } from '../tutor/core/tutor-words.ts';
 import { rowsInSight } from '../tutor/modes/home/lists/list.ts';
 import { showList } from '../tutor/modes/home/show-list.ts';
-import { commandOnOffer } from '../tutor/modes/lesson/step.ts';
+import { commandOnOffer, dueCommand, duePart } from '../tutor/modes/lesson/step.ts';
 import { isGraded, planToContinue } from '../tutor/saving/exam/sitting-file.ts';
 import type { CommandId } from '../words/command-id.ts';
 import type { ClusterAnnouncer } from './plain-cluster.ts';
@@ -83,10 +83,16 @@ export function plainCommands(tutor: () => Tutor, { cluster, say }: PlainView): 
         isFull ? words().more : words().fullHelp,
       );
     },
+    // There is no picture to follow, so the time passes at once.
+    watch() {
+      tutor().run?.watch(dueCommand(tutor().state) ?? -1);
+      tutor().give('skipWatch');
+    },
     // A line cannot be put into this prompt, so Enter runs the command.
     takeCommand() {
       const command = commandOnOffer(tutor().model());
       if (command === undefined) return;
+      if (duePart(tutor().state)) tutor().run?.noteOffer(command);
       say(`$ ${command}`);
       tutor().shell?.submit(command);
     },

@@ -15,7 +15,7 @@ export type CommandId =
   | ('answer' | 'back' | 'goal' | 'hint' | 'more' | 'next' | 'restart' | 'skip' | 'solution' | 'study' | 'takeCommand')
   | ('nextStep' | 'previousStep' | 'skipRepaired' | 'goToTask' | 'goOn' | 'nextLesson' | 'skipToLesson' | 'openLesson')
   | ('takeChoice' | 'skipExercise' | 'restartLesson' | 'returnToLesson' | 'keepRepair' | 'chooseOption' | 'showHint')
-  | ('noteView' | 'showSolution' | 'showMore' | 'showLess' | 'printSolution' | 'printGoals')
+  | ('noteView' | 'showSolution' | 'showMore' | 'showLess' | 'printSolution' | 'printGoals' | 'watch' | 'skipWatch')
   | ('try' | 'stopTry' | 'look' | 'endLook' | 'output' | 'compareWithSolution' | 'useSolution')
   | ('skills' | 'skillsBack' | 'skillSelect' | 'skillNext' | 'skillPractice' | 'skillArea')
   | ('faults' | 'sandboxMenu' | 'saveAs' | 'menuChoose' | 'menuBack')

@@ -501,6 +501,8 @@ function fakeRun(): LessonRun {
       chosen = undefined;
     },
     goToGoal: async () => {},
+    watch: () => {},
+    skipWatch: async () => {},
     tick: async () => {},
   };
 }

@@ -13,7 +13,7 @@ import type { Lesson } from '../../format/lesson/lesson.ts';
 import { hasOneOf } from '../../goals/evidence.ts';
 import { unseenCopyOf } from '../../start/unseen.ts';
 import { commandsEqualTo } from '../../texts/same-command.ts';
-import type { CommandProgress, LineWork } from '../line-work.ts';
+import type { CommandProgress, LineWork, NextPart, Wait, WaitLength } from '../line-work.ts';
 import { copyBeforeChange, type Rewind } from '../rewinds.ts';
 import type { DonePiece } from '../run-state.ts';
 import { movesShell } from '../script/demonstration.ts';
@@ -63,6 +63,8 @@ interface Done {
 /** Only a loop may be typed line by line. Any other command is meant to show what it does as a whole. */
 const LOOP = /^(for|while) /;
 
+const isSleep = ({ text, waitSeconds }: Piece) => waitSeconds !== undefined && text.startsWith('sleep ');
+
 export class StepWork {
   readonly #world: World;
   readonly #lesson: Lesson;
@@ -74,6 +76,8 @@ export class StepWork {
   readonly #canCopy: boolean;
   /** The time from which a wait at the beginning of a command counts. */
   #changedAtUs: number;
+  /** The `sleep` that the learner watches. */
+  #watched: Piece | undefined;
 
   constructor(world: World, lesson: Lesson, options: Options) {
     this.#world = world;
@@ -102,7 +106,38 @@ export class StepWork {
   }
 
   isBegun(step: number): boolean {
-    return [...this.#done.keys()].some((piece) => piece.step === step);
+    return this.#watched?.step === step || [...this.#done.keys()].some((piece) => piece.step === step);
+  }
+
+  /** @param index  of a command in the step's text or shown solution. @returns undefined if no `sleep` of it is due */
+  nextPartOf(step: number, index: number): NextPart | undefined {
+    const due = this.dueAt(step).filter((piece) => piece.index === index);
+    const at = due.findIndex(isSleep);
+    const [sleep, before] = [due[at], due.slice(0, at).map(({ text }) => text)];
+    if (!sleep) return undefined;
+    return at === 0 ? { line: sleep.text, length: this.#lengthOf(sleep) } : { line: before.join('; ') };
+  }
+
+  /** @param onEnd  gets the commands that the wait has finished. @returns undefined unless a `sleep` is next in this command */
+  beginWait(step: number, index: number, onEnd: (finished: readonly string[]) => void): Wait | undefined {
+    const piece = this.dueAt(step).find((each) => each.index === index);
+    if (!piece || !isSleep(piece)) return undefined;
+    this.#watched = piece;
+    return {
+      ...this.#lengthOf(piece),
+      isDue: () => this.#watched === piece && this.dueAt(step).includes(piece),
+      end: (isDone) => {
+        this.#watched = undefined;
+        if (isDone) this.finish([piece]);
+        onEnd(this.finishedAt(step).filter((command) => isDone && command === piece.command));
+      },
+    };
+  }
+
+  /** A step's `waitFor` describes the cluster after its commands, so it ends only a `sleep` that comes last. */
+  #lengthOf(sleep: Piece): WaitLength {
+    const isLast = sleep === this.#piecesAt(sleep.step).at(-1);
+    return { seconds: sleep.waitSeconds ?? 0, waitFor: isLast ? this.#lesson.steps[sleep.step]?.waitFor : undefined };
   }
 
   /** Call before the line runs, because a pod that it names may be gone afterwards. */
@@ -177,7 +212,7 @@ export class StepWork {
     for (const [at, piece] of pieces.entries()) {
       const [before, { index, waitSeconds }] = [pieces[at - 1], piece];
       const done = before?.index === index ? this.#done.get(before) : undefined;
-      if (!done || waitSeconds === undefined || this.#done.has(piece)) continue;
+      if (!done || waitSeconds === undefined || this.#done.has(piece) || piece === this.#watched) continue;
       if (now < done.atUs + waitSeconds * SECOND) continue;
       this.#done.set(piece, { how: 'otherwise', inputs, atUs: now });
       ended.push(piece.command);

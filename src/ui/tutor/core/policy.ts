@@ -55,6 +55,8 @@ export interface Policy {
   readonly findsSetbacks: boolean;
   /** A change at a step that shows something is an experiment, and each step has its own cluster. */
   readonly hasTimeline: boolean;
+  /** Enter plays a step's `sleep` as a watch. Otherwise it offers every command as it is written. */
+  readonly watchesSleep: boolean;
   /** Time stands still until the speaker lets it run. */
   readonly startsPaused: boolean;
   /** Each command builds on those before, so it is due each time that it stands in the text, and again after `undo`. */
@@ -106,6 +108,7 @@ const lesson: Policy = {
   isVisit: false,
   findsSetbacks: true,
   hasTimeline: true,
+  watchesSleep: true,
   startsPaused: false,
   chainsCommands: false,
   titlesSlides: false,
@@ -163,6 +166,7 @@ const projectOfManifests: Policy = {
   ratesSkills: false,
   succeedsOnce: true,
   hasTimeline: false,
+  watchesSleep: false,
   guessesPicture: false,
   guardsWhy: false,
   suggestsUndo: false,
@@ -185,6 +189,7 @@ export const DURING_TALK = {
   ratesSkills: false,
   findsSetbacks: false,
   hasTimeline: false,
+  watchesSleep: false,
   startsPaused: true,
 } satisfies Partial<Policy>;
 
@@ -200,7 +205,7 @@ export const POLICIES = {
     endsWithOneMessage: true,
   },
   /** A user's own Markdown file or shell script. It has no task, and a step may have neither a heading nor a comment. */
-  demo: { ...lesson, beginnerWords, hasTimeline: false, chainsCommands: true, titlesSlides: true },
+  demo: { ...lesson, beginnerWords, hasTimeline: false, watchesSleep: false, chainsCommands: true, titlesSlides: true },
   /** An incident cannot be undone. */
   incident: {
     ...lesson,

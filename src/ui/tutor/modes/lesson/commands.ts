@@ -10,7 +10,7 @@ import { saveWords } from '../../saving/save-words.ts';
 import type { LessonEvent } from './lesson.machine.ts';
 import { changesNote, solutionNote } from './notes/notes.ts';
 import type { LessonRun } from './open/open-lesson.ts';
-import { commandOnOffer, type LessonModel } from './step.ts';
+import { commandOnOffer, dueCommand, duePart, type LessonModel } from './step.ts';
 import { goOnVerified, returnToLesson } from './timeline-commands.ts';
 import { learningWords } from './words/learning-words.ts';
 import { lessonWords } from './words/lesson-words.ts';
@@ -71,8 +71,15 @@ export function lessonCommands(tutor: LessonChannel, parts: Parts) {
     },
     takeCommand() {
       const command = commandOnOffer(tutor.model());
+      // A part of a command proves no skill either.
+      if (command !== undefined && duePart(tutor.state)) parts.run()?.noteOffer(command);
       if (command !== undefined) parts.shell()?.suggest(command);
       else if (parts.run()) tutor.say(lessonWords[tutor.state.language].noCommand);
+    },
+    watch: () => parts.run()?.watch(dueCommand(tutor.state) ?? -1),
+    skipWatch() {
+      const run = parts.run();
+      if (run) void tutor.load(run.skipWatch(), '');
     },
     chooseOption: (_how: string, id: string) => parts.run()?.answer(id),
     showHint(how: string) {

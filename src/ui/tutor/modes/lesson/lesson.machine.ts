@@ -14,6 +14,7 @@ import {
   type AtStep,
   commandRunBy,
   dueCommand,
+  duePart,
   hasOpenTask,
   isLastPage,
   isUnanswered,
@@ -48,8 +49,10 @@ export type LessonEffect =
   | 'restartLesson'
   | 'returnToLesson'
   | 'skipRepaired'
+  | 'skipWatch'
   | 'takeCommand'
-  | 'try';
+  | 'try'
+  | 'watch';
 
 const request = requestEffect<LessonEffect>;
 
@@ -67,6 +70,8 @@ const lesson = setup({
       dueCommand(context) !== undefined &&
       context.lesson?.kind !== 'debrief' &&
       !(context.lesson?.kind === 'do' && context.lesson.isStepDone),
+    isWatching: ({ context }) => context.lesson?.isWatching === true,
+    isSleepNext: ({ context }) => duePart(context)?.length !== undefined,
     hasMorePages: ({ context }) => !isLastPage(context),
     isUnanswered: ({ context }) => isUnanswered(context.lesson),
     isFinished: ({ context }) => context.lesson?.isFinished === true,
@@ -113,6 +118,8 @@ const lesson = setup({
       });
     }),
     putCommandInPrompt: sendParent(request('takeCommand')),
+    watch: sendParent(request('watch')),
+    skipWatch: sendParent(request('skipWatch')),
     returnToLesson: sendParent(request('returnToLesson')),
     startTry: sendParent(request('try')),
     fastForward: sendParent(request('fastForward')),
@@ -167,8 +174,15 @@ const step = lesson.createStateConfig({
       on: { 'enter.pressed': { actions: 'returnToLesson' } },
     },
     command: {
-      description: 'A command of this page has not run. Enter puts it into the prompt.',
-      on: { 'enter.pressed': { actions: ['offerCommand', 'putCommandInPrompt'] } },
+      description:
+        'A command of this page has not run. Enter puts it into the prompt. It plays a `sleep` as a watch, and then skips the rest of that.',
+      on: {
+        'enter.pressed': [
+          { guard: 'isWatching', actions: 'skipWatch' },
+          { guard: 'isSleepNext', actions: 'watch' },
+          { actions: ['offerCommand', 'putCommandInPrompt'] },
+        ],
+      },
     },
     reading: {
       description: 'The step has another page.',

@@ -1,5 +1,6 @@
 /** The learner's place at a step, and the work that is left there. The guards of the lesson's machine and the views ask the same questions. */
 
+import type { NextPart } from '../../../../lessons/run/line-work.ts';
 import { hasRemark } from '../../../../lessons/run/step-remarks.ts';
 import { commandsEqualTo } from '../../../../lessons/texts/same-command.ts';
 import { isSlowly } from '../../../../lessons/texts/slowly.ts';
@@ -87,6 +88,11 @@ export function dueCommand(state: AtStep): number | undefined {
   return index < 0 ? undefined : index;
 }
 
+/** @returns undefined unless the due command has a `sleep` that is still to pass */
+export function duePart(state: AtStep): NextPart | undefined {
+  return state.lesson?.nextParts?.[dueCommand(state) ?? -1];
+}
+
 /**
  * @param cluster  without it, lines that are equal only in this cluster differ
  * @returns        the index of the step's command that this line equals, if any. The run finds the other ways to do a command, when the line has ended
@@ -122,7 +128,7 @@ export function commandOnOffer({ cluster, lesson, screen, state, terminal }: Les
   if (screen === 'lesson') {
     const index = dueCommand(state) ?? -1;
     const progress = lesson?.progress?.[index];
-    const command = progress?.kind === 'begun' ? progress.rest : lesson?.commands[index];
+    const command = duePart(state)?.line ?? (progress?.kind === 'begun' ? progress.rest : lesson?.commands[index]);
     if (command === undefined || command === 'exit' || isSlowly(command) || !terminal || !cluster.facts) return command;
     return wayTo(lesson?.hosts?.[index], terminal.place) ?? command;
   }

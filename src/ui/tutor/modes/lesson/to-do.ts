@@ -5,7 +5,7 @@ import { neutralise } from '../../../words/line.ts';
 import { promptWords } from '../../prompt/words.ts';
 import { chapterOfEnd } from '../course/chapter-end.ts';
 import type { Onward } from '../course/text-page.ts';
-import { commandOnOffer, isUnanswered, type LessonModel } from './step.ts';
+import { commandOnOffer, duePart, isUnanswered, type LessonModel } from './step.ts';
 import type { LessonView, Position } from './view/step-view.ts';
 import type { GoalView, QuestionView } from './view/task-view.ts';
 import { learningWords } from './words/learning-words.ts';
@@ -31,7 +31,7 @@ export function toDoOf(model: LessonModel): ToDo | undefined {
   if (ofMode !== undefined) return advice(ofMode);
   switch (step) {
     case 'command':
-      return { kind: 'command', line: commandOnOffer(model) ?? '' };
+      return watchOf(model) ?? { kind: 'command', line: commandOnOffer(model) ?? '' };
     case 'reading':
       return onEnter(words.readOn(state.reading.page + 1, state.reading.pages.length));
     case 'question':
@@ -47,6 +47,12 @@ export function toDoOf(model: LessonModel): ToDo | undefined {
     default:
       return step && onEnter(words.step[step]);
   }
+}
+
+function watchOf({ lesson, state }: LessonModel): ToDo | undefined {
+  const [words, { length } = {}] = [promptWords[state.language], duePart(state)];
+  if (lesson?.isWatching) return onEnter(words.step.waiting);
+  return length && onEnter(length.waitFor ? words.watch : words.watchFor(length.seconds));
 }
 
 /** @returns Markdown; undefined where the row says the same as in any lesson */

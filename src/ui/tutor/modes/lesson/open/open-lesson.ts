@@ -164,6 +164,7 @@ export class OpenLesson {
       showsMore: this.#showsMore,
       isFollowing: this.#leader?.step() === state.stepIndex,
       holdsClock: this.#cluster.pauses.isPausedBy('step'),
+      isWatching: this.#watchers.timeLapse?.isPlaying,
       result: this.attempt,
       hasUsedView: this.#records.attempts.help.hasUsedView === true,
       fitted: this.#watchers.setbacks?.solution,
@@ -319,6 +320,15 @@ export class OpenLesson {
   /** Runs at full speed until the goals predicted to be met are met. */
   goToGoal(): Promise<void> {
     return this.#predictor.skipToGoals();
+  }
+
+  /** Begins to let the time pass of the `sleep` that is next in the step's command with this index. */
+  watch(index: number): void {
+    this.#watchers.timeLapse?.begin(index);
+  }
+
+  async skipWatch(): Promise<void> {
+    await this.#watchers.timeLapse?.skip();
   }
 
   /** Gives each watcher a tick. @param onChange  is called whenever one of them has changed the view */

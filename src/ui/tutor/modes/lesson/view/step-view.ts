@@ -2,7 +2,7 @@
 
 import type { DemoImage, Ticket } from '../../../../../lessons/format/lesson/lesson.ts';
 import type { LineMessage } from '../../../../../lessons/format/lesson/project.ts';
-import type { CommandProgress } from '../../../../../lessons/run/line-work.ts';
+import type { CommandProgress, NextPart } from '../../../../../lessons/run/line-work.ts';
 import type { StepRemark } from '../../../../../lessons/run/step-remarks.ts';
 import type { Mode } from '../mode.ts';
 import type { GoalView, QuestionView, VerdictView } from './task-view.ts';
@@ -72,6 +72,10 @@ export interface StepView {
   readonly ranBefore?: readonly number[];
   /** By the index of a command: what the run has found out about it that the spelling of the typed lines does not show. */
   readonly progress?: readonly (CommandProgress | undefined)[];
+  /** By the index of a command that has a `sleep`: the part of it that Enter offers or plays. */
+  readonly nextParts?: readonly (NextPart | undefined)[];
+  /** The time of a `sleep` is passing. */
+  readonly isWatching?: boolean;
   /** The English texts of the steps that the learner has reached. */
   readonly readTexts?: readonly string[];
   readonly isFinished: boolean;

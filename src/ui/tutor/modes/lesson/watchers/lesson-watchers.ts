@@ -8,10 +8,12 @@ import type { WorldProvider } from '../../../live-cluster/provider.ts';
 import type { GoalPredictor } from './goal-predictor.ts';
 import { GoalWatch, type GoalWatchHost, watchLongChecks } from './goal-watch.ts';
 import { SetbackWatch } from './setback-watch.ts';
+import { TimeLapse } from './time-lapse.ts';
 
 export interface LessonWatchers {
   setbacks: SetbackWatch | undefined;
-  /** Stops the setbacks and the watch of the timeline, for a cluster that repeats a speaker's. */
+  timeLapse: TimeLapse | undefined;
+  /** Stops the setbacks, the time lapse and the watch of the timeline, for a cluster that repeats a speaker's. */
   stopAids(): void;
 }
 
@@ -31,6 +33,7 @@ export function watchRun(run: LessonPlay, cluster: WorldProvider, host: Host): L
   const setbacks = policy.findsSetbacks
     ? new SetbackWatch(run, () => (run.timeline.isAway ? [] : history.undoPoints()), policy.offersHelp)
     : undefined;
+  const timeLapse = policy.watchesSleep ? new TimeLapse(run, cluster) : undefined;
   /** The clock stands while the learner reads a step about a timer. That must not begin during a command, which would stand too. */
   const holdClock = () => {
     if (!timeline?.holdsClock) pauses.release('step');
@@ -39,6 +42,7 @@ export function watchRun(run: LessonPlay, cluster: WorldProvider, host: Host): L
   const aids: readonly (Watcher | undefined)[] = [
     setbacks,
     timeline,
+    timeLapse,
     { stepOpened: holdClock, goalsChecked: holdClock },
   ];
   // The audience of a talk sees no goals, and each of its beats takes time back.
@@ -47,9 +51,11 @@ export function watchRun(run: LessonPlay, cluster: WorldProvider, host: Host): L
   for (const watcher of [...goals, ...aids, records, predicts && predictor]) if (watcher) run.watchers.add(watcher);
   return {
     setbacks,
+    timeLapse,
     stopAids() {
       for (const watcher of aids) if (watcher) run.watchers.remove(watcher);
       this.setbacks = undefined;
+      this.timeLapse = undefined;
       pauses.release('step');
     },
   };
