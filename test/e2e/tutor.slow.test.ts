@@ -53,7 +53,6 @@ test('the learner fixes the first lesson, and progress is saved', async () => {
   app.press('enter');
   await app.sees('deployment.apps/web scaled', 15_000);
   await app.sees('✓ Solved', 30_000);
-  await app.sees(/web +3\/3/);
   app.press('enter');
   app.clicks(`${digitOf(await app.sees('4/6 · '), 'programs in')}  programs in the cluster`);
   await app.sees('As you expected');
@@ -67,7 +66,9 @@ test('the learner fixes the first lesson, and progress is saved', async () => {
   await app.sees('Enter ▸ next step');
   app.press('enter');
   await app.sees('6/6 · ');
-  await app.sees(/Lesson complete[\s\S]*You declare how many pods[\s\S]*Enter ▸ next lesson/);
+  await app.sees(/web +3\/3[\s\S]*Enter ▸ see what you have learned/);
+  app.press('enter');
+  await app.sees(/You declare how many pods[\s\S]*Enter ▸ next lesson/);
   app.enters('timeline');
   await app.sees('Three pods of web are Ready.');
   app.type('q');

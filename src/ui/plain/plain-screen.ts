@@ -202,7 +202,9 @@ function actionLines(model: ViewModel): string[] {
 
 function stepLines(lesson: LessonView, model: ViewModel): string[] {
   const { glossary } = model.text;
-  const { newTerms = [], question, text } = lesson;
+  const { endPage, newTerms = [], question, showsMore } = lesson;
+  // The ending begins with the sentence to keep, which the screen prints in bold.
+  const text = endPage === 'ending' && !showsMore ? plainTexts[model.state.language].keep(lesson.text) : lesson.text;
   return [
     headerLine(model),
     ...spoken(question ? splitQuestion(text)[0] : text),
@@ -234,11 +236,11 @@ function reasonsOf(lesson: LessonView, advice = ''): string[] {
   return [...reasons, ...remarksOf(lesson, 'shortCut').map((shortCut) => `${shortCut} ${advice}`)];
 }
 
-/** The question, or the sentence to keep. */
+/** The question, or the offer to read more. */
 function taskLines(lesson: LessonView, { state, text: { learning } }: ViewModel): string[] {
   const words = plainTexts[state.language];
-  const { hasMore, isFinished, keep, question, stepAfterRepair } = lesson;
-  if (isFinished) return [...(keep === '' ? [] : spoken(words.keep(keep))), ...(hasMore ? [words.hasMore] : [])];
+  const { hasMore, isFinished, question, stepAfterRepair } = lesson;
+  if (isFinished) return hasMore ? [words.hasMore] : [];
   if (!question || stepAfterRepair !== undefined) return [];
   const chosen = question.options.findIndex(({ id }) => id === question.chosen);
   return [

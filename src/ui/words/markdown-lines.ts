@@ -127,10 +127,19 @@ function tableLines(table: Tokens.Table, width: number, painter: Painter): strin
   return rows.flatMap((row, index) => {
     const wrapped = shown.map((columnWidth, column) => wrap(row[column] ?? '', columnWidth));
     return Array.from({ length: Math.max(...wrapped.map(({ length }) => length)) }, (_, at) => {
-      const line = shown.map((columnWidth, column) => toWidth(wrapped[column]?.[at] ?? '', columnWidth)).join('  ');
+      const line = shown
+        .map((columnWidth, column) => {
+          const text = toWidth(wrapped[column]?.[at] ?? '', columnWidth);
+          return isCode(table.rows[index - 1]?.[column]) ? painter.paint('code', text) : text;
+        })
+        .join('  ');
       return index === 0 ? painter.paint('bold', line) : line;
     });
   });
+}
+
+function isCode(cell: Tokens.TableCell | undefined): boolean {
+  return cell?.tokens.length === 1 && cell.tokens[0]?.type === 'codespan';
 }
 
 /** Takes cells from the widest columns until all fit. */

@@ -99,11 +99,14 @@ test('Enter and digits lead through a lesson, and everything on its screens is s
   expect(await enters('')).toContain('Goal, not yet: Three pods of web are Ready.\n');
   expect(await enters('hint')).toMatch(/^Hint: /);
   await enters('');
-  await hears(/After your change: \$ kubectl get deployment web\n.*\nweb +3\/3/);
+  await hears(/Solved\.\nEnter: next step/);
   const wrong = /(\d)\. the first visit/.exec(await enters(''))?.[1] ?? '';
   expect(await enters(wrong)).toContain('You expected: the first visit\nWhat happened: programs in the cluster');
   expect(await enters('', '')).toContain('You ask the API server to scale Deployment web.');
-  expect(await enters('')).toMatch(/Lesson complete\.\nRemember: You declare .*\nType more .*\nEnter: next lesson: /);
+  expect(await enters('')).toMatch(
+    /After your change: \$ kubectl get deployment web\n.*\n +web +3\/3[\s\S]*Lesson complete\.\nType more .*\nEnter: see what you have learned/,
+  );
+  expect(await enters('')).toMatch(/Remember: You declare [\s\S]*\nFirst steps 1 of 21\.\n[\s\S]*Enter: next lesson: /);
   expect(await enters('more')).toMatch(/^How it works/);
   for (const once of ['Solved.', 'Goal, met', 'Why none?', 'How it works', 'Hint:'])
     expect([once, countOf(said(), once)]).toEqual([once, 1]);

@@ -40,7 +40,7 @@ const standingOf = (progress: Progress, day: number, id: string) =>
 /** @returns the last page of the lesson that was solved last on day 0 */
 function lastPageOf(progress: Progress, id: string): string {
   const attempt = attemptsIn(progress).findLast((each) => each.id === id)!;
-  return describeEnd({ steps: [] }, attempt, standingsOn(progress, 0), [], 'en');
+  return describeEnd({ steps: [] }, attempt, standingsOn(progress, 0), 'en');
 }
 
 describe.each(days)('after %s in one day', (_, ids) => {

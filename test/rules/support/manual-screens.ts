@@ -44,7 +44,7 @@ export const MANUAL_SCREENS: Readonly<Record<string, (language: Language) => Pro
     const goal = rows();
     await enter('', '');
     await wait(12);
-    await sees(/▌ web +3\/3/);
+    await sees(/✓ (Solved|Resuelto)/);
     const repaired = rows();
     return {
       entries: excerpt(home, /^ ▸ /, 6),

@@ -6,6 +6,11 @@ export function debriefParts(markdown: string): string[] {
   return markdown.split(/\n\n(?=\*\*[^*]+[.:?!]\*\* )/);
 }
 
+/** @param markdown  in English */
+export function namesCause(markdown = ''): boolean {
+  return markdown.startsWith('**Cause.');
+}
+
 const HOW_IT_WORKS = /^\*\*(How it works|Cómo funciona)\./;
 
 /** @returns the parts that the last step shows, and those that `more` opens. A lesson of Part 1 has explained how it works before. */

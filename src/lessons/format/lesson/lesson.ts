@@ -62,6 +62,8 @@ export interface Lesson extends Task {
   /** Only in an incident: identifies the catalogue from which it was drawn. */
   readonly catalogueMark?: string | undefined;
   readonly steps: readonly Step[];
+  /** Only a written lesson has it. */
+  readonly teaches?: Vocabulary;
   /** What its steps assume about the cluster, by name. */
   readonly premises?: Readonly<Record<string, Premise>> | undefined;
   /** Present if its steps are the stages of a project. */

@@ -161,6 +161,7 @@ function piecesOf(markdown: string, width: number, most: number, theme: Theme, t
   const pieces = tokens.flatMap((token, index) => {
     // Code stands out by its indentation and colour, and needs no empty rows.
     const isAfterCode = tokens[index - 1]?.type === 'code';
+    const isStrip = token.type === 'code' && spokenStrip(token.lang) !== undefined;
     const hasGap = token.type !== 'code' && token.type !== 'list' && !isAfterCode;
     const isTask = token.raw.trim() === safe(task);
     const bar = isTask ? `${theme.paint('accent', '┃')} ` : '';
@@ -169,7 +170,7 @@ function piecesOf(markdown: string, width: number, most: number, theme: Theme, t
       ...piece,
       rows: asPart(kind, piece.rows).map((row) => ({ ...row, text: bar + row.text })),
       hasGap: hasGap && at === 0,
-      likesGap: token.type === 'code' && isAfterCode && at === 0,
+      likesGap: token.type === 'code' && (isAfterCode || isStrip) && at === 0,
     }));
   });
   let count = 0;

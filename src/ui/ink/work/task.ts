@@ -23,12 +23,7 @@ export function hanging(sign: string, markdown: string, width: number, theme: Th
 }
 
 export function taskRows(model: TerminalModel): Row[] {
-  return [...keepRows(model), ...questionRows(model), ...goalRows(model)];
-}
-
-function keepRows({ lesson, state, theme }: TerminalModel): Row[] {
-  if (!lesson?.isFinished || lesson.keep === '') return [];
-  return hanging(`${theme.paint('good', '→')} `, `**${lesson.keep.replaceAll('**', '')}**`, textWidthOf(state), theme);
+  return [...questionRows(model), ...goalRows(model)];
 }
 
 /** The question of a step, or the choices at the end of a page of text. */

@@ -33,8 +33,6 @@ export interface Policy {
   readonly guessesPicture: boolean;
   /** The picture explains a mechanism, so it gets more room than the text, and than remarks on how a command is typed. */
   readonly isPictureFirst: boolean;
-  /** The last step shows one paragraph beside the picture: no score, no sentence to keep, no controls and no old output. */
-  readonly endsWithOneMessage: boolean;
   /** The header shows the cluster's simulated time, or the real time that is left. */
   readonly clock: 'countdown' | 'simulated';
   /** The header offers `help`. Otherwise it needs its room for the task's context and the countdown, and `help` stands above the prompt. */
@@ -97,7 +95,6 @@ const lesson: Policy = {
   withholdsScene: false,
   guessesPicture: true,
   isPictureFirst: false,
-  endsWithOneMessage: false,
   clock: 'simulated',
   hasHelpInHeader: true,
   grading: 'continuous',
@@ -202,7 +199,6 @@ export const POLICIES = {
     hasControls: true,
     composes: 'unlessSecret',
     isPictureFirst: true,
-    endsWithOneMessage: true,
   },
   /** A user's own Markdown file or shell script. It has no task, and a step may have neither a heading nor a comment. */
   demo: { ...lesson, beginnerWords, hasTimeline: false, watchesSleep: false, chainsCommands: true, titlesSlides: true },

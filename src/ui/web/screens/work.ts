@@ -42,7 +42,13 @@ export function workOf(model: PageModel, screen: Work['screen']): Work {
   const task = lesson && taskOf(lesson, model);
   return {
     screen,
-    id: [lesson?.id ?? model.textPage?.series, lesson?.stepIndex, lesson?.showsMore, state.exam.page].join(),
+    id: [
+      lesson?.id ?? model.textPage?.series,
+      lesson?.stepIndex,
+      lesson?.endPage,
+      lesson?.showsMore,
+      state.exam.page,
+    ].join(),
     text: lesson?.images ? withImages(marked, lesson.images) : marked,
     ...task,
     question: task?.question ? { ...task.question, text: withTerms(task.question.text, terms) } : choicesOf(model),
@@ -68,7 +74,7 @@ function changesOf(lesson: LessonView | undefined, title: string): Rich[] {
 
 function taskOf(lesson: LessonView, model: PageModel): Pick<Work, 'goals' | 'question' | 'verdicts'> {
   const [experiment] = remarksOf(lesson, 'experiment');
-  const { isFinished, keep, question, stepAfterRepair } = lesson;
+  const { question, stepAfterRepair } = lesson;
   const success = successOf(model);
   return {
     question: question && stepAfterRepair === undefined ? questionOf(lesson, question, model) : undefined,
@@ -76,7 +82,7 @@ function taskOf(lesson: LessonView, model: PageModel): Pick<Work, 'goals' | 'que
     verdicts: [
       ...(experiment ? [{ tone: 'remark', text: richOf(experiment) } as const] : []),
       ...obstaclesOf(lesson, model).map((reason): Verdict => ({ tone: 'wrong', text: richOf(`✗ ${reason}`) })),
-      ...(success ? [{ tone: 'right', text: richOf(`**${success}**\n\n${isFinished ? keep : ''}`) } as const] : []),
+      ...(success ? [{ tone: 'right', text: richOf(`**${success}**`) } as const] : []),
     ],
   };
 }

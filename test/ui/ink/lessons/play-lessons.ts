@@ -68,7 +68,11 @@ export function testPlayOf(lesson: (typeof lessons)[number]): void {
     });
     expect(played.tutor.state.lesson).toMatchObject({ id: lesson.id, isFinished: true });
     expect(seen).toContain(lesson.steps.length - 1);
-    if (standaloneTask(lesson)) expectSceneShowsRepair(played.tutor.cluster);
+    const endPage = () => played.tutor.state.lesson?.endPage;
+    if (standaloneTask(lesson)) expectSceneShowsRepair(played.tutor.cluster, endPage() === 'ending');
+    for (let page = 0; page < 5 && endPage() === 'cause'; page++) await played.run('');
+    expect(endPage()).toBe('ending');
+    expectWholeScreen(played, played.frame(), false);
     expect(played.bug()).toBeUndefined();
   }, 300_000);
 }

@@ -31,7 +31,6 @@ test('Enter alone leads from the first step to the next lesson, and never past a
   expect(app.screen()).toContain('Enter ▸ kubectl scale deployment web --replicas=3');
   await app.run('kubectl scale deployment web --replicas=3');
   await app.sees('✓ Solved');
-  await app.sees(/After your change: \$ kubectl get deployment web\n.*NAME.*\n.*web +3\/3/);
   await app.run('');
   await answer(4);
   // The replay needs time between two keys.
@@ -40,7 +39,11 @@ test('Enter alone leads from the first step to the next lesson, and never past a
     return app.screen();
   };
   await expect.poll(goOn, { interval: 100, timeout: 120_000 }).toContain('Lesson complete');
-  expect(app.screen()).toMatch(/You declare how many pods[\s\S]*Enter ▸ next lesson: Your first pod/);
+  await app.sees(/After your change: \$ kubectl get deployment web\n.*NAME.*\n.*web +3\/3[\s\S]*Enter ▸ see what you/);
+  await app.run('');
+  expect(app.screen()).toMatch(
+    /You declare how many pods[\s\S]*●○{20} +1 of 21[\s\S]*Enter ▸ next lesson: Your first pod/,
+  );
   await app.run('');
   expect(app.screen()).toMatch(/Your first pod .* 1\/\d · help/);
 });

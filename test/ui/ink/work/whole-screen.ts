@@ -6,7 +6,7 @@ import { wordsRows } from '../../../../src/ui/ink/work/lesson-words.ts';
 import { markedPage } from '../../../../src/ui/ink/work/marked-page.ts';
 import { openPage, pageSizeOf } from '../../../../src/ui/ink/work/step-text.ts';
 import { openGoals } from '../../../../src/ui/ink/work/task.ts';
-import { commandOnOffer, isLastPage } from '../../../../src/ui/tutor/modes/lesson/step.ts';
+import { commandOnOffer, duePart, isLastPage } from '../../../../src/ui/tutor/modes/lesson/step.ts';
 import { splitQuestion } from '../../../../src/ui/tutor/modes/lesson/view/sentences.ts';
 import { cells, withoutColours } from '../../../../src/ui/words/line.ts';
 import { composeMarkdown } from '../../../../src/ui/words/markdown-lines.ts';
@@ -33,14 +33,14 @@ function mustBePinned(model: TerminalModel): string[] {
   const { lesson, state, step, terminal } = model;
   // A here-document is offered by its first line.
   const [offered = ''] = (commandOnOffer(model) ?? '?').split('\n');
-  const command = step === 'command' && terminal?.editor.line === '' ? [letters(offered)] : [];
+  const command =
+    step === 'command' && !duePart(model.state)?.length && terminal?.editor.line === '' ? [letters(offered)] : [];
   if (!lesson || !isLastPage(state)) return [...command, 'Enter▸'];
   const isAsked = lesson.stepAfterRepair === undefined;
   const question = isAsked ? lesson.question : undefined;
   const markdown = [
     ...(state.message === '' ? lesson.goals.map(({ reason }) => reason ?? '') : []),
     ...(question ? [splitQuestion(lesson.text)[1], ...question.options.map(({ text }) => text)] : []),
-    lesson.isFinished ? lesson.keep : '',
   ];
   const open = step === 'task' || step === 'waiting' ? openGoals(model) : [];
   const goals = open.map(({ text }) => rendered(text.replace(/\.$/, ''), model));

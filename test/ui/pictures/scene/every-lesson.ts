@@ -85,11 +85,12 @@ export function expectSceneShowsSymptom(lesson: Lesson, cluster: ClusterProvider
     if (id !== undefined && !isMissing) expect(cluster.inspect(id), id).toBeDefined();
 }
 
-export function expectSceneShowsRepair(cluster: ClusterProvider): void {
+export function expectSceneShowsRepair(cluster: ClusterProvider, isEnding = false): void {
   for (const language of LANGUAGES) {
     const own = cluster.scene(language);
-    expect(own.notes.map(({ moment }) => moment)).toContain('mended');
-    expect(linesOf(own).join('\n')).toContain('✓');
+    // The ending shows the finished picture, without the note of the repair.
+    expect(own.notes.some(({ moment }) => moment === 'mended')).toBe(!isEnding);
+    if (!isEnding) expect(linesOf(own).join('\n')).toContain('✓');
     // In a healthy cluster too, the scheduler's filter rejects nodes, and the API server and etcd list what they refused earlier.
     const closeUp = own.kind === 'closeUp' ? own.closeUp : undefined;
     const hasRefusals =

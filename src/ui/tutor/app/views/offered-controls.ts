@@ -28,5 +28,5 @@ export function presentControls(model: ViewModel): readonly PictureControl[] {
 
 /** A picture of the past cannot be changed, and a control would give away the cause of a secret task. A last message stands alone. */
 function hasControls({ cluster, lesson, policy }: ViewModel): boolean {
-  return policy.hasControls && !lesson?.isSecret && !lesson?.hasOneMessage && cluster.history.lookingAtUs === undefined;
+  return policy.hasControls && !lesson?.isSecret && !lesson?.endPage && cluster.history.lookingAtUs === undefined;
 }

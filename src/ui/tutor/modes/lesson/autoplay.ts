@@ -28,8 +28,8 @@ export function autoplay(tutor: Channel<LessonModel>, open: Pick<NoteHost, 'run'
     const [run, shell, { state }] = [open.run(), open.shell(), tutor];
     const { lesson, reading } = state;
     if (!lesson || !run || !shell) return;
-    if (place !== `${lesson.stepIndex} ${reading.page}`) {
-      place = `${lesson.stepIndex} ${reading.page}`;
+    if (place !== `${lesson.stepIndex} ${lesson.endPage} ${reading.page}`) {
+      place = `${lesson.stepIndex} ${lesson.endPage} ${reading.page}`;
       wait = Math.min(maxTicks, Math.max(minTicks, (lesson.text.length / reading.pages.length) * ticksPerCharacter));
     }
     if (stepIndex !== lesson.stepIndex) {
@@ -68,7 +68,7 @@ export function autoplay(tutor: Channel<LessonModel>, open: Pick<NoteHost, 'run'
         'answer',
         String((lesson.question?.options.findIndex(({ id }) => id === run.autoplay.answer) ?? 0) + 1),
       );
-    else if (lesson.isStepDone && !lesson.isFinished) tutor.give('nextStep');
+    else if (lesson.isStepDone && (!lesson.isFinished || lesson.endPage === 'cause')) tutor.give('nextStep');
     if (key === 'enter' || key === undefined) wait = minTicks;
     tutor.onChange();
   }, tickMs);

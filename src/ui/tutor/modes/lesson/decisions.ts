@@ -100,6 +100,7 @@ function next(lesson: LessonView, now: Situation, command: CommandId = 'next'): 
   if (lesson.isRepairedInExperiment) return [effect('keepRepair')];
   if (!isLastPage(now.state)) return [turnPage(now.state.reading.page + 1)];
   if (now.policy.isAfterExam) return [effect('endReview')];
+  if (lesson.endPage === 'cause' && command === 'next') return [effect('nextStep')];
   if (lesson.isFinished) return [effect(command === 'skip' ? 'skipToLesson' : 'nextLesson')];
   if (lesson.kind === 'debrief') return [say(now, wordsOf(now).lastStep)];
   const question = skipQuestion(lesson, now);

@@ -39,6 +39,7 @@ export function newsBetween({ lesson: before, reading }: AtStep, { lesson, pages
   if (!before || isOtherStep(before, lesson)) return ['step.opened'];
   const isRewritten =
     before.kind !== lesson.kind ||
+    before.endPage !== lesson.endPage ||
     reading.pages.join() !== pages.join() ||
     !haveSameCommands(before, lesson) ||
     haveDraftsChanged(before, lesson) ||
@@ -78,7 +79,7 @@ export function readingAfter(at: AtStep, { lesson, pages }: Change): Reading {
     : reading.ran;
   return {
     pages,
-    page: isDecided || wasAtEnd ? last : Math.min(reading.page, last),
+    page: isDecided || wasAtEnd ? last : Math.min(before?.endPage === lesson?.endPage ? reading.page : 0, last),
     ran: haveSameCommands(before, lesson) ? withProgress(ran, lesson, before) : withProgress(ranBefore, lesson),
     // A command of a solution stays in the prompt when the goals are met without it.
     offered: reading.offered,

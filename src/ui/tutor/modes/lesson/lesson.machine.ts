@@ -75,6 +75,7 @@ const lesson = setup({
     hasMorePages: ({ context }) => !isLastPage(context),
     isUnanswered: ({ context }) => isUnanswered(context.lesson),
     isFinished: ({ context }) => context.lesson?.isFinished === true,
+    isBeforeEnding: ({ context }) => context.lesson?.endPage === 'cause',
     isDebrief: ({ context }) => context.lesson?.kind === 'debrief',
     hasOpenGoal: ({ context }) => hasOpenTask(context.lesson),
     isBeforeTry: ({ context }) => context.lesson?.isBeforeTry === true,
@@ -162,6 +163,7 @@ const step = lesson.createStateConfig({
         { guard: 'hasDueCommand', target: 'command' },
         { guard: 'hasMorePages', target: 'reading' },
         { guard: 'isUnanswered', target: 'question' },
+        { guard: 'isBeforeEnding', target: 'read' },
         { guard: 'isFinished', target: 'finished' },
         { guard: 'isDebrief', target: 'skippedTask' },
         { guard: 'hasOpenGoal', target: 'task' },
@@ -190,7 +192,13 @@ const step = lesson.createStateConfig({
     },
     question: {
       description: 'A digit answers. Enter does not skip the question.',
-      on: { 'answer.chosen': [{ guard: 'isFinished', target: 'finished' }, { target: 'read' }] },
+      on: {
+        'answer.chosen': [
+          { guard: 'isBeforeEnding', target: 'read' },
+          { guard: 'isFinished', target: 'finished' },
+          { target: 'read' },
+        ],
+      },
     },
     read: {
       description: 'The learner has read the step, and has answered its question if it has one.',

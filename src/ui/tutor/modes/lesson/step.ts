@@ -69,7 +69,8 @@ export function isOtherStep(a: LessonView | undefined, b: LessonView | undefined
 /** A text that was only broken into other pages is the same. */
 export function isOtherText(before: AtStep, now: AtStep): boolean {
   const isTurned = before.reading.page !== now.reading.page && before.reading.pages.join() === now.reading.pages.join();
-  return isTurned || isOtherStep(before.lesson, now.lesson) || before.lesson?.showsMore !== now.lesson?.showsMore;
+  const hasTurnedEnd = (['endPage', 'showsMore'] as const).some((key) => before.lesson?.[key] !== now.lesson?.[key]);
+  return isTurned || isOtherStep(before.lesson, now.lesson) || hasTurnedEnd;
 }
 
 export function isLastPage({ reading }: AtStep): boolean {

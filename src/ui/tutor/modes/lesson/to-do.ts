@@ -9,6 +9,7 @@ import { commandOnOffer, duePart, isUnanswered, type LessonModel } from './step.
 import type { LessonView, Position } from './view/step-view.ts';
 import type { GoalView, QuestionView } from './view/task-view.ts';
 import { learningWords } from './words/learning-words.ts';
+import { lessonEndWords } from './words/lesson-end-words.ts';
 import { lessonWords } from './words/lesson-words.ts';
 import { reviewWords } from './words/review-words.ts';
 
@@ -43,6 +44,7 @@ export function toDoOf(model: LessonModel): ToDo | undefined {
     case 'finished':
       return onEnter(lesson?.wording?.atEnd ?? labelAtEnd(model));
     case 'read':
+      if (lesson?.endPage === 'cause') return onEnter(lessonEndWords[state.language].toEnding);
       return onEnter(lesson?.question?.isOpen && !isUnanswered(lesson) ? words.goOnOrChange : words.step.read);
     default:
       return step && onEnter(words.step[step]);

@@ -72,6 +72,7 @@ describe('in a lesson,', () => table(lessonDecisions, [
   ['study', 'opens the lesson that explains it', { lesson: { explainedBy: 'dns' } }, effect('openLesson', 'dns')],
   ['study', 'needs such a lesson', {}, said(en.lesson.nothingToStudy)],
   ['goal', 'prints the goals', {}, effect('printGoals')],
+  ['next', 'leads from the cause to the ending', { lesson: { isFinished: true, endPage: 'cause' } }, effect('nextStep')],
   ['more', 'shows the longer text from its start', { lesson: { hasMore: true } }, [turned(0), effect('showMore')]],
   ['more', 'needs a longer text', {}, said(en.lesson.noMore)],
   ['restart', 'asks first', {}, asked('restart', ask.restart('it'))],

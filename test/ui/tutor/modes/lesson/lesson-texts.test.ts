@@ -6,7 +6,7 @@ import { markdownOf } from '../../../../../src/ui/tutor/app/views/next-action.ts
 import { POLICIES } from '../../../../../src/ui/tutor/core/policy.ts';
 import { aboutArrival } from '../../../../../src/ui/tutor/modes/lesson/open/arrival.ts';
 import { findTerm, termsToExplain } from '../../../../../src/ui/tutor/modes/lesson/step-markdown.ts';
-import { describeEnd } from '../../../../../src/ui/tutor/modes/lesson/view/lesson-end.ts';
+import { describeEnd, describeRoute } from '../../../../../src/ui/tutor/modes/lesson/view/lesson-end.ts';
 import { openingStep, previewOfLesson } from '../../../../../src/ui/tutor/modes/lesson/view/lesson-preview.ts';
 import { commandsRunAt, soloVersionOf } from '../../../../../src/ui/tutor/modes/lesson/view/own-demo.ts';
 import { splitQuestion } from '../../../../../src/ui/tutor/modes/lesson/view/sentences.ts';
@@ -156,19 +156,19 @@ const standings = [
   standing('untaught'),
   { skill: { id: 'read', docs: 'https://a.test/1/' } },
 ];
-const ending = (attempt: object, lesson: object = {}, lessons = [solved('other')]) => {
+const ending = (attempt: object, lesson: object = {}) => {
   const played = { id: 'tiny', kind: 'lesson', skills: [], outcome: 'unaided', ...attempt } as unknown as Attempt;
-  return describeEnd({ steps: [], ...lesson }, played, standings as never, lessons, 'en');
+  return describeEnd({ steps: [], ...lesson }, played, standings as never, 'en');
 };
 
 test.each([
   [{}, ''],
-  [{ fix: 'typed' }, 'You typed the fix yourself, unaided.'],
-  [{ fix: 'typed', hints: ['a', 'b'] }, 'You typed the fix yourself, with 2 hints.'],
-  [{ fix: 'typed', outcome: 'hint' }, 'You typed the fix yourself.'],
-  [{ fix: 'typed', outcome: 'hint', hints: ['remark 1', 'remark 2'] }, 'You typed the fix yourself, unaided.'],
-  [{ fix: 'typed', outcome: 'hint', hints: ['remark 1', 'answer 2'] }, 'You typed the fix yourself, with a hint.'],
-  [{ fix: 'typed', isCauseNamed: true }, 'You typed the fix yourself, after `why`.'],
+  [{ fix: 'typed' }, 'You solved the task yourself, unaided.'],
+  [{ fix: 'typed', hints: ['a', 'b'] }, 'You solved the task yourself, with 2 hints.'],
+  [{ fix: 'typed', outcome: 'hint' }, 'You solved the task yourself.'],
+  [{ fix: 'typed', outcome: 'hint', hints: ['remark 1', 'remark 2'] }, 'You solved the task yourself, unaided.'],
+  [{ fix: 'typed', outcome: 'hint', hints: ['remark 1', 'answer 2'] }, 'You solved the task yourself, with a hint.'],
+  [{ fix: 'typed', isCauseNamed: true }, 'You solved the task yourself, after `why`.'],
   [{ fix: 'offered' }, 'The lesson gave you the commands.'],
   [{ fix: 'typed', kind: 'incident' }, ''],
   [{ skills: ['untaught'] }, ''],
@@ -188,15 +188,16 @@ test("the end leads to the documentation of the lesson's main skill", () => {
   ]);
 });
 
-test('the end counts no skipped question, no unmarked one and no prediction, and names the route except after a demo', () => {
+test('the end counts no skipped question, no unmarked one and no prediction', () => {
   const guess = { id: 'guess', ask: { evidence: [] } };
   const steps = [{}, guess, ...[...'abcd'].map((id) => ({ id, ask: { evidence: ['0/0'] } }))];
   const answers = { a: { isRight: true }, b: { isRight: false }, c: {}, guess: { isRight: false } };
   expect(ending({ answers }, { steps: [guess] })).toBe('');
   expect(ending({ answers }, { steps })).toBe('**This time.** Right diagnoses: 1\u00a0of\u00a02.');
-  const own = [solved('tiny', { track: 'mine' })];
-  expect([ending({}, {}, own), ending({}, { demo: {} }, own)]).toEqual([
-    '**This time.** **mine 1\u00a0of\u00a01.**',
-    '',
-  ]);
+});
+
+test('the way through the chapter has a sign for each lesson, and a sentence for screen readers', () => {
+  const own = [solved('tiny', { track: 'mine' }), solved('later', { track: 'mine', standing: 'new' })];
+  expect(describeRoute(own, 'tiny', 'en')).toBe('```strip mine 1 of 2.\nmine  ●○  1 of 2\n```');
+  expect(describeRoute(own, 'unlisted', 'en')).toBe('');
 });

@@ -38,6 +38,8 @@ function modelOf({ lesson, state, ...more }: { lesson?: object; state?: object; 
   return fakeModel(state, { screen: 'lesson', lesson: { ...fakeLesson, ...lesson }, ...typing(''), ...more } as never);
 }
 
+const sleeping = () => ({ nextParts: [{ line: 'sleep 30', length: { seconds: 30, waitFor: undefined } }] });
+
 test.each<[string, Parameters<typeof modelOf>[0], object | undefined]>([
   ['no step', {}, undefined],
   ['a command', { step: 'command' }, { kind: 'command', line: fakeLesson.commands[0] }],
@@ -59,6 +61,9 @@ test.each<[string, Parameters<typeof modelOf>[0], object | undefined]>([
   ['a step that is read', { step: 'read' }, enter(words.step.read)],
   ['a skipped question', { step: 'read', lesson: fakeQuestion }, enter(words.step.read)],
   ['a hypothesis', { step: 'read', lesson: { question: { isOpen: true, chosen: 'dns' } } }, enter(words.goOnOrChange)],
+  ['a sleep', { step: 'command', lesson: sleeping() }, enter('watch what happens in the next 30 s')],
+  ['a watch', { step: 'command', lesson: { ...sleeping(), isWatching: true } }, enter(words.step.waiting)],
+  ['the page about the cause', { step: 'read', lesson: { endPage: 'cause' } }, enter('see what you have learned')],
   ['the last lesson', { step: 'finished' }, enter(words.toList)],
   ['a lesson', { step: 'finished', ...following('first-look') }, enter(words.nextLesson('Next'))],
   [

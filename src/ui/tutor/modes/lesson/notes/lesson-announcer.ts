@@ -8,7 +8,7 @@ import type { ShellPane } from '../../../prompt/shell/shell-pane.ts';
 import type { LessonModel } from '../step.ts';
 import { termsToExplain } from '../step-markdown.ts';
 import type { NoteHost } from './note-host.ts';
-import { changesNote, type LessonNote, notesOn, RECHECK, recheckNote } from './notes.ts';
+import { changesNote, type LessonNote, notesOn } from './notes.ts';
 
 /** The id of the remark on underlined terms, among the things that the learner has been told. */
 const underlining = 'underlinedTerms';
@@ -53,7 +53,7 @@ export class LessonAnnouncer {
       ...(printsChanges ? [changesNote(lesson.changeLog, language)] : []),
       ...notesOn({ ...lesson, verdicts }, language),
     ];
-    const keys = new Set([...notes.map(({ key }) => key), ...(lesson.isSolved ? [RECHECK.key] : [])]);
+    const keys = new Set(notes.map(({ key }) => key));
     for (const [key, { isTakenBack }] of announced) {
       if (keys.has(key) || !isTakenBack) continue;
       shell.takeBack(key);
@@ -68,12 +68,6 @@ export class LessonAnnouncer {
     // The picture is the reward for a task that has just been done.
     if (hasSpoken && lesson.kind === 'do' && lesson.isStepDone) longOutput.showPicture();
     else if (hasSpoken) longOutput.makeRoom();
-    if (!lesson.isSolved || lesson.mode.policy.grading === 'onTry' || announced.has(RECHECK.key)) return;
-    announced.set(RECHECK.key, RECHECK);
-    run
-      .recheck(language)
-      .then((recheck) => recheck && announced.has(RECHECK.key) && shell.tell(recheckNote(recheck, language)))
-      .catch(this.#tutor.onBug);
   }
 
   /** Prints a note that the learner has asked for. `announce` does not repeat it. */

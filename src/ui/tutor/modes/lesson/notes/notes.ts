@@ -1,6 +1,5 @@
 /** What the tutor says between the lines of the shell: hints, replies to answers, remarks. Every view prints the same notes. */
 
-import type { Recheck } from '../../../../../lessons/run/recheck.ts';
 import { remarksOf } from '../../../../../lessons/run/step-remarks.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
 import { literal, quoted } from '../../../../words/markdown.ts';
@@ -55,18 +54,6 @@ export function solutionNote({ offersRestart, solution: commands }: LessonView, 
     return { key: 'solution after restart', tone: 'hint', markdown: reviewWords[language].needsRestart };
   const markdown = `**${learningWords[language].solution}:**\n\n${commandBlock(commands)}`;
   return { key: `solution ${commands.join('; ')}`, tone: 'hint', markdown };
-}
-
-export const RECHECK = { key: 'recheck', isTakenBack: true } as const;
-
-/** The command that shows the outcome, with what it prints now. It says "change", because a last task may break something. */
-export function recheckNote({ command, output }: Recheck, language: Language): LessonNote {
-  return {
-    ...RECHECK,
-    tone: 'right',
-    markdown: `**${lessonWords[language].afterChange}** ${quoted(`$ ${command}`)}`,
-    output: output.trimEnd().split('\n'),
-  };
 }
 
 function commandBlock(commands: readonly string[]): string {

@@ -10,6 +10,7 @@ import type { Focus } from '../../../../pictures/subject/focus.ts';
 import type { Policy } from '../../../core/policy.ts';
 import { WorldProvider } from '../../../live-cluster/provider.ts';
 import type { OpenedLesson } from '../../../saving/clusters/saved-lesson.ts';
+import type { EndPage } from '../view/ending.ts';
 import { focusOf, hasSeenCause } from '../view/lesson-frame.ts';
 import { taskOf } from '../view/lesson-view.ts';
 import type { OpenLessonOptions } from './options.ts';
@@ -20,7 +21,7 @@ export function clusterOf(
   policy: Policy,
   options: OpenLessonOptions,
   left: OpenedLesson | undefined,
-  hooks: Omit<WhyGuard, 'isOpen'>,
+  { endPage, ...hooks }: Omit<WhyGuard, 'isOpen'> & { readonly endPage: () => EndPage | undefined },
 ): WorldProvider {
   const { lesson, prepared, state, watchers } = run;
   const { gateway } = prepared;
@@ -37,9 +38,9 @@ export function clusterOf(
   const focus = (language: Language) => {
     noteStep();
     const own = lastFocus(
-      [step, run.state, run.lesson, run.timeline.turn, run.moments(), hasSeenCause(run), language],
+      [step, run.state, run.lesson, run.timeline.turn, run.moments(), hasSeenCause(run), endPage(), language],
       () => ({
-        ...focusOf(run, language),
+        ...focusOf(run, language, endPage()),
         isWithheld: policy.withholdsScene && !run.isSolved() && !run.isFinished(),
         beganAtUs,
         stepBeganAtUs: step.beganAtUs,

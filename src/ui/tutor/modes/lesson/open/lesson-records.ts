@@ -10,7 +10,7 @@ import type { Policy } from '../../../core/policy.ts';
 import { ClusterSaver } from '../../../saving/clusters/cluster-saver.ts';
 import type { OpenedLesson, SavedLesson } from '../../../saving/clusters/saved-lesson.ts';
 import { ProgressRecorder } from '../../../saving/progress/progress-recorder.ts';
-import { describeEnd } from '../view/lesson-end.ts';
+import { describeEnd, describeRoute, NO_REPORT, type PlayReport } from '../view/lesson-end.ts';
 import { type AttemptKeeper, createAttemptKeeper } from './attempt-keeper.ts';
 import type { Beginning } from './beginning.ts';
 import type { OpenLessonOptions } from './options.ts';
@@ -24,7 +24,7 @@ export class LessonRecords implements Watcher {
   readonly #policy: Policy;
   readonly #options: OpenLessonOptions;
   readonly #commands: () => SavedLesson['commands'];
-  readonly #lastEnding = memoizeLast<string>();
+  readonly #lastEnding = memoizeLast<PlayReport>();
 
   /** @param commands  gives the commands in the history of the lesson's own cluster */
   constructor(
@@ -101,14 +101,15 @@ export class LessonRecords implements Watcher {
     this.#progress.restart();
   }
 
-  /** @returns the paragraph of the last page about this play, Markdown */
-  ending(language: Language): string {
+  /** @returns what the last step says about this play; the same object until that changes */
+  ending(language: Language): PlayReport {
     const { attempt } = this.attempts;
     const { list, standings } = this.#options;
-    if (!this.#policy.isSaved || !attempt || !this.#run.isFinished()) return '';
-    return this.#lastEnding([attempt, language], () =>
-      describeEnd(this.#run.lesson, attempt, standings?.() ?? [], list?.(language) ?? [], language),
-    );
+    if (!this.#policy.isSaved || !attempt || !this.#run.isFinished()) return NO_REPORT;
+    return this.#lastEnding([attempt, language], () => ({
+      report: describeEnd(this.#run.lesson, attempt, standings?.() ?? [], language),
+      route: this.#run.lesson.demo ? '' : describeRoute(list?.(language) ?? [], attempt.id, language),
+    }));
   }
 
   /** An exercise may have a result before it is solved. */

@@ -4,7 +4,6 @@ import { type Lesson, newTermsByStep } from '../../../../../lessons/format/lesso
 import { seedOf } from '../../../../../lessons/format/lesson/seeds.ts';
 import type { AdviceKind } from '../../../../../lessons/run/advice-keys.ts';
 import type { Continuation, LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
-import { type Recheck, runRecheck } from '../../../../../lessons/run/recheck.ts';
 import { commandsBeforeAnswer } from '../../../../../lessons/run/script/demonstration.ts';
 import type { Timeline } from '../../../../../lessons/run/timeline/timeline.ts';
 import { type Tried, tryInCopy } from '../../../../../lessons/run/try-in-copy.ts';
@@ -21,6 +20,7 @@ import { commandsOfTask } from '../../../prompt/shell/task-words.ts';
 import type { OpenedLesson } from '../../../saving/clusters/saved-lesson.ts';
 import { progressOf } from '../../../saving/progress/progress-recorder.ts';
 import { chooseMode, type Mode } from '../mode.ts';
+import { type EndPage, endPagesOf } from '../view/ending.ts';
 import { taskOf } from '../view/lesson-view.ts';
 import type { LessonView } from '../view/step-view.ts';
 import { GoalPredictor } from '../watchers/goal-predictor.ts';
@@ -71,6 +71,7 @@ export class OpenLesson {
   /** The language of the last view, which the shell and the timeline use too. */
   #language: Language = 'en';
   #showsMore = false;
+  #hasReadCause = false;
   #leader: Leader | undefined;
   readonly #lastView = memoizeLast<LessonView>();
 
@@ -172,6 +173,8 @@ export class OpenLesson {
       typedEarlier: this.#typedEarlier,
       warning: this.#reload.warning(language),
       ending: this.#records.ending(language),
+      endPage: this.#endPage(),
+      recheck: run.isSolved() ? this.#watchers.rechecks?.recheck : undefined,
     };
     return this.#lastView(Object.values(facts), () => wholeViewOf(facts));
   }
@@ -188,14 +191,16 @@ export class OpenLesson {
   }
 
   next(): void {
+    if (this.#endPage() === 'cause') this.#turnEnd(true);
     // The next step shows the commands that answer the question, so leaving it unanswered skips the exercise.
-    if (this.#mode.policy.canSkip && !this.attempt && this.#stepKind() !== 'read') this.skip();
+    else if (this.#mode.policy.canSkip && !this.attempt && this.#stepKind() !== 'read') this.skip();
     else this.#openNextStep();
   }
 
   back(): void {
-    this.#showsMore = false;
-    this.#run.back();
+    const staysAtStep = this.#hasReadCause && this.#endPage() === 'ending';
+    this.#turnEnd(false);
+    if (!staysAtStep) this.#run.back();
   }
 
   /** Only in an exercise. Goes to its end, which proves no skill unless the exercise already has a result. */
@@ -289,11 +294,6 @@ export class OpenLesson {
     return this.#run.linksFound?.() ?? [];
   }
 
-  /** Runs the command that failed before, in a copy of the cluster. */
-  recheck(language: Language): Promise<Recheck | undefined> {
-    return runRecheck(this.#run.lesson, this.#run.prepared.world, language);
-  }
-
   /** Makes the cluster repeat the speaker's, and leaves the answers to questions to the speaker. */
   follow(leader: Leader): void {
     this.#leader = leader;
@@ -358,7 +358,7 @@ export class OpenLesson {
     this.#openTimeline(left);
     this.#watchers = this.#watchRun();
     if (this.#leader) this.follow(this.#leader);
-    this.#showsMore = false;
+    this.#turnEnd(false);
     this.arrival = 'new';
     this.#typedEarlier = [];
   }
@@ -367,6 +367,16 @@ export class OpenLesson {
     if (!this.#mode.policy.hasTimeline) return;
     this.timeline.open(stageOf(this.#cluster), left?.experiment);
     if (left?.experiment?.isOpen) this.timeline.bringBackExperiment();
+  }
+
+  #endPage(): EndPage | undefined {
+    const pages = this.#run.isFinished() ? endPagesOf(this.#run.lesson, this.#mode.policy) : [];
+    return pages.at(this.#hasReadCause ? -1 : 0);
+  }
+
+  #turnEnd(hasReadCause: boolean): void {
+    this.#hasReadCause = hasReadCause;
+    this.#showsMore = false;
   }
 
   #stepKind(): LessonView['kind'] {
@@ -392,6 +402,7 @@ export class OpenLesson {
   #openCluster(left: OpenedLesson | undefined): WorldProvider {
     return clusterOf(this.#run, this.#mode.policy, this.#options, left, {
       onCause: (cause) => this.nameCause(cause),
+      endPage: () => this.#endPage(),
       language: () => this.#language,
     });
   }

@@ -2,11 +2,14 @@
 
 import type { LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
 import type { NextPart } from '../../../../../lessons/run/line-work.ts';
+import type { Recheck } from '../../../../../lessons/run/recheck.ts';
 import type { RunState } from '../../../../../lessons/run/run-state.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
 import { memoizeLast } from '../../../../../sim/lib/memoize-last.ts';
 import { needsKeyboard } from '../../../prompt/shell/task-words.ts';
 import type { Mode } from '../mode.ts';
+import type { EndPage } from '../view/ending.ts';
+import type { PlayReport } from '../view/lesson-end.ts';
 import { framed } from '../view/lesson-frame.ts';
 import { viewOf, withoutAnswers } from '../view/lesson-view.ts';
 import { commandsRunAt } from '../view/own-demo.ts';
@@ -32,9 +35,11 @@ export interface ViewFacts extends Omit<PlayFacts, 'hasBegun'> {
   readonly newTerms: readonly string[] | undefined;
   /** The lines from before this visit, or from before the last edit of the lesson. */
   readonly typedEarlier: readonly string[];
-  /** For the author, above the text. Markdown, like `ending`. */
+  /** For the author, above the text. Markdown. */
   readonly warning: string;
-  readonly ending: string;
+  readonly ending: PlayReport;
+  readonly endPage: EndPage | undefined;
+  readonly recheck: Recheck | undefined;
 }
 
 const lastNeed = memoizeLast<boolean>();
@@ -54,7 +59,8 @@ export function wholeViewOf(facts: ViewFacts): LessonView {
     }),
     newTerms,
   };
-  const { text, ...rest } = framed(step, run, language, facts.showsMore, facts.ending, mode.policy);
+  const end = { ...facts.ending, page: facts.endPage, recheck: facts.recheck };
+  const { text, ...rest } = framed(step, run, language, facts.showsMore, end);
   const view = { ...rest, mode, text: warning === '' ? text : `> ${warning}\n\n${text}` };
   const hasBegun = run.prepared.shell.history().length > 0 || run.hasOwnChange();
   return extension?.viewOf(view, language, { ...facts, hasBegun }) ?? view;

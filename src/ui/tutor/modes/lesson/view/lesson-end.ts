@@ -5,27 +5,47 @@ import { requestedHints } from '../../../../../lessons/run/advice-keys.ts';
 import { isHypothesis } from '../../../../../lessons/run/verdicts.ts';
 import type { Attempt } from '../../../../../lessons/skills/attempt.ts';
 import type { SkillStanding } from '../../../../../lessons/skills/learner.ts';
+import { STRIP_SIGNS, stripBlock } from '../../../../../lessons/texts/strip-block.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
+import { countDone } from '../../course/lesson-order.ts';
 import type { LessonSummary } from '../../course/lesson-summary.ts';
 import { routeOf } from '../../course/route-progress.ts';
 import { lessonEndWords } from '../words/lesson-end-words.ts';
 
+/** Both are Markdown, and empty if there is nothing to say. */
+export interface PlayReport {
+  readonly report: string;
+  readonly route: string;
+}
+
+export const NO_REPORT: PlayReport = { report: '', route: '' };
+
+/** A longer route does not fit in one row. */
+const mostSignsOfRoute = 40;
+
+/** @returns the way through the lesson's chapter, with a sign for each lesson */
+export function describeRoute(lessons: readonly LessonSummary[], id: string, language: Language): string {
+  const route = routeOf(lessons, language, id);
+  if (!route) return '';
+  const { all, done, label, name } = route;
+  const signs = route.lessons.map((lesson) => (countDone([lesson]) > 0 ? STRIP_SIGNS.done : '○')).join('');
+  const parts = [name, ...(all > mostSignsOfRoute ? [] : [signs]), lessonEndWords[language].done(done, all)];
+  return stripBlock([parts.join('  ')], `${label}.`);
+}
+
 /** @returns one paragraph of Markdown; '' if there is nothing to say */
 export function describeEnd(
-  { demo, steps }: Pick<Lesson, 'demo' | 'steps'>,
+  { steps }: Pick<Lesson, 'steps'>,
   attempt: Attempt,
   standings: readonly SkillStanding[],
-  lessons: readonly LessonSummary[],
   language: Language,
 ): string {
-  const route = !demo && routeOf(lessons, language, attempt.id);
   const words = lessonEndWords[language];
   const sentences = [
     // The post-mortem of an incident names the help itself.
     attempt.kind === 'lesson' ? describeFix(attempt, language) : '',
     describeAnswers(steps, attempt, language),
     describeReturn(attempt, standings, language),
-    route ? `**${route.label}.**` : '',
   ].filter((sentence) => sentence !== '');
   const report = sentences.length > 0 ? `**${words.heading}** ${withWholeCounts(sentences.join(' '))}` : '';
   const docs = standings.find(({ skill }) => skill.id === attempt.skills[0])?.skill.docs;

@@ -1,61 +1,46 @@
 /** Adds to a step the lesson's subject, the focus of its scene, and the text that is left to read at the end. */
 
 import { controlsOfStep } from '../../../../../lessons/format/lesson/controls.ts';
-import { OPENERS } from '../../../../../lessons/format/lesson/course.ts';
-import { splitDebrief } from '../../../../../lessons/format/lesson/debrief.ts';
+import { PART_ONE } from '../../../../../lessons/format/lesson/course.ts';
 import type { Lesson } from '../../../../../lessons/format/lesson/lesson.ts';
 import { laterPartsAt, pictureAt, showsMechanism } from '../../../../../lessons/format/lesson/pictures.ts';
 import { assignmentAt, hasGoals, lastTask, taskFor, tasksOf } from '../../../../../lessons/format/lesson/tasks.ts';
 import type { LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
 import type { Moment } from '../../../../../lessons/run/moments/moment.ts';
-import { sentenceToKeep } from '../../../../../lessons/run/recheck.ts';
 import { remarksOf } from '../../../../../lessons/run/step-remarks.ts';
 import { isHypothesis, verdictOn } from '../../../../../lessons/run/verdicts.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
 import type { Focus } from '../../../../pictures/subject/focus.ts';
-import type { Policy } from '../../../core/policy.ts';
 import { learningWords } from '../words/learning-words.ts';
+import { type EndFacts, type EndPage, endTextsOf } from './ending.ts';
 import { stepAfterRepair, taskOf } from './lesson-view.ts';
 import type { LessonView, StepView } from './step-view.ts';
 import { explanationOf, textBefore } from './text-before.ts';
 
-/**
- * @param showsMore  the learner has asked for the whole debrief
- * @param ending     the last page's paragraph about this play, Markdown
- */
+/** @param showsMore  the learner has asked for the whole debrief */
 export function framed(
   step: StepView,
   run: LessonPlay,
   language: Language,
   showsMore: boolean,
-  ending: string,
-  { endsWithOneMessage }: Pick<Policy, 'endsWithOneMessage'>,
+  end: EndFacts,
 ): Omit<LessonView, 'mode'> {
   const { lesson, state } = run;
   const texts = lesson.texts[language];
-  const keep = sentenceToKeep(texts);
-  const isDebrief = step.kind === 'debrief';
-  const appendix = isDebrief ? texts.ticket?.appendix : undefined;
-  // A lesson without a sentence to keep shows its whole debrief. A post-mortem has no room for the ending.
-  const [essential, parts] = isDebrief && keep !== '' ? splitDebrief(step.text, lesson) : [[step.text], []];
-  const hasOneMessage = endsWithOneMessage && isDebrief && step.isFinished;
-  const later = appendix === undefined ? parts : [appendix];
-  const [shown = [], more = []] = (
-    appendix === undefined && !hasOneMessage ? [[...essential, ending], later] : [essential, [...later, ending]]
-  ).map((all) => all.filter((part) => part !== ''));
-  const remarks = isDebrief
-    ? remarksOf(step, 'aside').map((remark) => `**${learningWords[language].remark}:** ${remark}`)
-    : [];
+  const remarks = remarksOf(step, 'aside').map((remark) => `**${learningWords[language].remark}:** ${remark}`);
+  const parts = step.kind === 'debrief' ? endTextsOf(lesson, language, end, remarks) : undefined;
+  const [shown = '', more = ''] = [parts?.shown ?? [step.text, end.report, end.route], parts?.more ?? []].map((all) =>
+    all.filter((part) => part !== '').join('\n\n'),
+  );
   const openStep = lesson.steps.findIndex(({ goals }) => goals.some((goal) => !state.solved.includes(goal)));
   return {
     ...step,
-    text: (showsMore && more.length > 0 ? more : [...remarks, ...shown]).join('\n\n'),
+    text: showsMore && more !== '' ? more : shown,
     subject: texts.subject,
     summary: texts.summary,
     ticket: texts.ticket,
-    keep: hasOneMessage ? '' : keep,
-    ...(hasOneMessage && { hasOneMessage }),
-    hasMore: more.length > 0 && !showsMore,
+    ...(parts && end.page && { endPage: end.page }),
+    hasMore: more !== '' && !showsMore,
     showsMore,
     hasExplanation: explanationOf(lesson, state.stepIndex, language) !== undefined,
     plainSlide: plainSlideOf(lesson, state.stepIndex),
@@ -78,13 +63,13 @@ function plainSlideOf(lesson: Lesson, index: number): LessonView['plainSlide'] {
 }
 
 /** The focus of the scene at this step: its picture, and the goals of this step or, after the last task, its goals. */
-export function focusOf(run: LessonPlay, language: Language): Focus {
+export function focusOf(run: LessonPlay, language: Language, endPage?: EndPage): Focus {
   const { lesson, state } = run;
   const { stepIndex } = state;
   const { goals } = assignmentAt(lesson, Math.min(stepIndex, lastTask(lesson).openTo));
   const { isSecret } = taskOf(run, state.farthest);
   return {
-    lesson: { ...lesson, goals, picture: pictureAt(lesson, stepIndex) },
+    lesson: { ...lesson, goals, picture: (endPage && allThatWasBuilt(lesson)) ?? pictureAt(lesson, stepIndex) },
     firstPicture: lesson.picture,
     earlierEntries: lesson.steps.slice(0, stepIndex).flatMap((_, index) => pictureAt(lesson, index)),
     laterParts: laterPartsAt(lesson, stepIndex),
@@ -92,10 +77,16 @@ export function focusOf(run: LessonPlay, language: Language): Focus {
     isSecret,
     // The goals and the marks were found in the lesson's own cluster.
     goals: run.timeline.isAway || isBetOnMechanism(run) ? {} : state.goals,
-    moments: run.timeline.isAway ? [] : momentsAt(run),
+    moments: run.timeline.isAway || endPage === 'ending' ? [] : momentsAt(run, endPage),
     showsCauses: !isSecret && (run.isSolutionShown() || hasSeenCause(run)),
     stepText: lesson.texts[language].steps[lesson.steps[stepIndex]?.id ?? ''] ?? '',
   };
+}
+
+/** @returns the entries of all its pictures for the last lesson of a chapter in which the learner builds; otherwise undefined */
+function allThatWasBuilt(lesson: Lesson): readonly string[] | undefined {
+  if (!PART_ONE.some(({ lessons }) => lessons.at(-1) === lesson.id)) return undefined;
+  return [...new Set([lesson, ...lesson.steps].flatMap(({ picture = [] }) => picture))];
 }
 
 /** The goals send their requests all the time, so `map` would show the outcome that the learner is asked to predict. */
@@ -105,16 +96,18 @@ function isBetOnMechanism({ lesson, state }: LessonPlay): boolean {
   return isOpen && showsMechanism(lesson, state.stepIndex);
 }
 
-/** The moments of the open task. The note of a repair ends with its step; only the last one comes back beside the debrief, unless that is an opener's. */
-function momentsAt(run: LessonPlay): readonly Moment[] {
+/** The moments of the open task. The note of a repair ends with its step; only the last one comes back beside the debrief. */
+function momentsAt(run: LessonPlay, endPage: EndPage | undefined): readonly Moment[] {
   const { lesson, state } = run;
   const task = tasksOf(lesson).findLast(({ openFrom }) => openFrom <= state.stepIndex);
   if (task === undefined) return [];
   const isLast = task === lastTask(lesson);
   if (!isLast && state.stepIndex > task.openTo) return [];
-  const comesBack = state.stepIndex === lesson.steps.length - 1 && !OPENERS.includes(lesson.id);
+  const comesBack = state.stepIndex === lesson.steps.length - 1;
   const showsRepair = state.stepIndex <= lesson.steps.findLastIndex(hasGoals) || comesBack;
-  return run.moments().filter((moment) => moment.task === task.step && (showsRepair || !moment.repair));
+  const moments = run.moments().filter((moment) => moment.task === task.step && (showsRepair || !moment.repair));
+  // The page tells the cause, so a note that names the change does not repeat it.
+  return moments.map((moment) => (endPage && moment.repair?.text.en ? { ...moment, words: undefined } : moment));
 }
 
 /** The learner has named a suspect, and the evidence has been printed. Without such a question, finding the cause is the task. */

@@ -5,6 +5,7 @@ import type { LineMessage } from '../../../../../lessons/format/lesson/project.t
 import type { CommandProgress, NextPart } from '../../../../../lessons/run/line-work.ts';
 import type { StepRemark } from '../../../../../lessons/run/step-remarks.ts';
 import type { Mode } from '../mode.ts';
+import type { EndPage } from './ending.ts';
 import type { GoalView, QuestionView, VerdictView } from './task-view.ts';
 
 /** The current step of a lesson. */
@@ -89,13 +90,11 @@ export interface LessonView extends StepView {
   readonly subject: string;
   /** Set for an incident. */
   readonly ticket?: Ticket | undefined;
-  /** One sentence to remember, Markdown; may be empty. */
-  readonly keep: string;
   /** The debrief goes on, with history and real cases, if the learner asks for it. */
   readonly hasMore: boolean;
   readonly showsMore?: boolean;
-  /** The finished lesson shows only its last text and its picture. */
-  readonly hasOneMessage?: boolean;
+  /** The open page of a finished lesson that has an ending of its own. */
+  readonly endPage?: EndPage;
   /** The solution of the step's task cannot be composed by tapping. */
   readonly needsKeyboard?: boolean;
   /** On the big screen, the text before its question has a slide of its own. */

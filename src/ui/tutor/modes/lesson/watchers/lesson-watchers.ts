@@ -7,12 +7,14 @@ import type { Policy } from '../../../core/policy.ts';
 import type { WorldProvider } from '../../../live-cluster/provider.ts';
 import type { GoalPredictor } from './goal-predictor.ts';
 import { GoalWatch, type GoalWatchHost, watchLongChecks } from './goal-watch.ts';
+import { RecheckWatch } from './recheck-watch.ts';
 import { SetbackWatch } from './setback-watch.ts';
 import { TimeLapse } from './time-lapse.ts';
 
 export interface LessonWatchers {
   setbacks: SetbackWatch | undefined;
   timeLapse: TimeLapse | undefined;
+  readonly rechecks: RecheckWatch | undefined;
   /** Stops the setbacks, the time lapse and the watch of the timeline, for a cluster that repeats a speaker's. */
   stopAids(): void;
 }
@@ -48,10 +50,16 @@ export function watchRun(run: LessonPlay, cluster: WorldProvider, host: Host): L
   // The audience of a talk sees no goals, and each of its beats takes time back.
   const { mode, requests } = run.lesson;
   const predicts = policy.grading !== 'none' || requests === undefined || mode === 'incident';
-  for (const watcher of [...goals, ...aids, records, predicts && predictor]) if (watcher) run.watchers.add(watcher);
+  // The end of an exercise, a project, a review or an incident tells its own result.
+  const endsWithDebrief = policy.recordsProgress || policy.isVisit;
+  const hasRecheck = endsWithDebrief && policy.grading === 'continuous' && !run.lesson.texts.en.ticket;
+  const rechecks = hasRecheck ? new RecheckWatch(run, host.language) : undefined;
+  for (const watcher of [...goals, ...aids, records, predicts && predictor, rechecks])
+    if (watcher) run.watchers.add(watcher);
   return {
     setbacks,
     timeLapse,
+    rechecks,
     stopAids() {
       for (const watcher of aids) if (watcher) run.watchers.remove(watcher);
       this.setbacks = undefined;

@@ -2,11 +2,15 @@
 import type { Bilingual } from '../../../../../sim/lib/language.ts';
 
 const en = {
+  afterChange: 'After your change:',
+  toEnding: 'see what you have learned',
+  canUse: 'You can now use',
+  done: (done: number, all: number) => `${done} of ${all}`,
   heading: 'This time.',
-  typed: 'You typed the fix yourself.',
-  unaided: 'You typed the fix yourself, unaided.',
-  withHints: (count: number) => `You typed the fix yourself, with ${count > 1 ? `${count} hints` : 'a hint'}.`,
-  withWhy: 'You typed the fix yourself, after `why`.',
+  typed: 'You solved the task yourself.',
+  unaided: 'You solved the task yourself, unaided.',
+  withHints: (count: number) => `You solved the task yourself, with ${count > 1 ? `${count} hints` : 'a hint'}.`,
+  withWhy: 'You solved the task yourself, after `why`.',
   offered: 'The lesson gave you the commands.',
   solution: 'You used the solution, or skipped a task.',
   answers: (right: number, asked: number) => `Right diagnoses: ${right} of ${asked}.`,
@@ -19,11 +23,15 @@ const en = {
 };
 
 const es: typeof en = {
-  heading: 'Esta vez.',
-  typed: 'Escribiste tú el arreglo.',
-  unaided: 'Escribiste tú el arreglo, sin ayuda.',
-  withHints: (count) => `Escribiste tú el arreglo, con ${count > 1 ? `${count} pistas` : 'una pista'}.`,
-  withWhy: 'Escribiste tú el arreglo, después de `why`.',
+  afterChange: 'Tras tu cambio:',
+  toEnding: 'ver lo que aprendiste',
+  canUse: 'Ya puedes usar',
+  done: (done, all) => `${done} de ${all}`,
+  heading: 'Cómo te fue.',
+  typed: 'Resolviste tú la tarea.',
+  unaided: 'Resolviste tú la tarea, sin ayuda.',
+  withHints: (count) => `Resolviste tú la tarea, con ${count > 1 ? `${count} pistas` : 'una pista'}.`,
+  withWhy: 'Resolviste tú la tarea, después de `why`.',
   offered: 'La lección te dio los comandos.',
   solution: 'Usaste la solución o te saltaste una tarea.',
   answers: (right, asked) => `Diagnósticos correctos: ${right} de ${asked}.`,

@@ -27,7 +27,6 @@ function announcing({ view = {}, project, explained = [], policy = POLICIES.less
   const host = {
     progress: () => ({ explained: () => explained, keepExplained: (id: string) => log.push(`keep ${id}`) }),
     run: () => ({
-      recheck: async () => ({ command: 'ls', output: '' }),
       extension: project && { takeNotes: () => project },
     }),
     shell: () => shell,
@@ -80,14 +79,6 @@ test('a verdict that was shown before this visit is left out', async () => {
   const { after } = announcing();
   await after({ stepIndex: 2 });
   expect(await after({ stepIndex: 3, verdicts }, true)).toEqual(['verdict 1 a b', 'verdict 2 a b']);
-});
-
-test('the recheck is printed once after the repair, and taken back with it', async () => {
-  const { after } = announcing();
-  const solved = { isSolved: true };
-  expect([await after(solved), await after(solved), await after({})]).toEqual([['recheck'], [], ['take back recheck']]);
-  const [undone] = await Promise.all([after(solved), after({})]);
-  expect(undone).toEqual(['take back recheck']);
 });
 
 test.each<[object[], object, boolean, string[]]>([

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { changesNote, notesOn, recheckNote } from '../../../../../../src/ui/tutor/modes/lesson/notes/notes.ts';
+import { changesNote, notesOn } from '../../../../../../src/ui/tutor/modes/lesson/notes/notes.ts';
 import type { LessonView } from '../../../../../../src/ui/tutor/modes/lesson/view/step-view.ts';
 import { literal } from '../../../../../../src/ui/words/markdown.ts';
 import { fakeLesson } from '../../../../ink/fake-cluster.ts';
@@ -51,11 +51,9 @@ test('a verdict that is not marked only names the answer', () => {
     expect(notesAfter(judged({ unmarked }))).toMatchObject([{ tone: 'info', markdown: sentence('Labels') }]);
 });
 
-test('only remarks, doubts and the outcome are taken back', () => {
+test('only remarks and doubts are taken back', () => {
   const notes = notesAfter({ hints: ['a'], ...asked({ chosen: 'a', seen: '' }), ...remarked('aside', 'b') });
-  const recheck = recheckNote({ command: 'ls', output: 'a\nb\n' }, 'en');
-  expect([...notes, recheck].map(({ isTakenBack = false }) => isTakenBack)).toEqual([false, true, true, true]);
-  expect(recheck.output).toEqual(['a', 'b']);
+  expect(notes.map(({ isTakenBack = false }) => isTakenBack)).toEqual([false, true, true]);
 });
 
 test('one change follows its title, several stand below it, and none is read as Markdown', () => {

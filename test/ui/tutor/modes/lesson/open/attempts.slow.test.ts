@@ -100,8 +100,11 @@ describe('a lesson', () => {
       { kind: 'lesson', outcome: 'wrong', fix: 'offered', answers: { who: { option: 'visit', isRight: false } } },
     ]);
     expect(progress().lessons[lesson.id]).toMatchObject({ done: true, unaided: [], streak: 0 });
+    run.next();
+    expect(run.view('en').text).toContain('First steps 1 of 21.');
+    run.showMore();
     expect(run.view('en').text).toContain(
-      'The lesson gave you the commands. “See what runs, and scale it” comes back as a short exercise tomorrow. **First steps 1\u00a0of\u00a021.**',
+      'The lesson gave you the commands. “See what runs, and scale it” comes back as a short exercise tomorrow.',
     );
   });
 

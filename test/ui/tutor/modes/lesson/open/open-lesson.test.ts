@@ -51,7 +51,7 @@ describe('a lesson', () => {
     expect([run.isFinished, view().text, tutor.files.stat(FILE)?.kind]).toEqual([false, 'Step task.', 'file']);
     run.next();
     expect([run.isFinished, tutor.files.stat(FILE)]).toEqual([true, undefined]);
-    expect(view().text).toBe('Step end.\n\n**This time.** You typed the fix yourself, unaided.');
+    expect(view().text).toBe('Step end.\n\n**This time.** You solved the task yourself, unaided.');
     run.keep();
     expect([tutor.files.stat(FILE), tutor.attempts().length]).toEqual([undefined, 1]);
   });

@@ -385,8 +385,13 @@ describe('the frame of a step', () => {
       {},
       { ...words, ...texts },
     );
-  const frame = (run: LessonPlay, showsMore = false, end = '', endsWithOneMessage = false) =>
-    framed(viewOf(run, run.state.farthest, 'en'), run, 'en', showsMore, end, { endsWithOneMessage });
+  const frame = (run: LessonPlay, showsMore = false, report = '') =>
+    framed(viewOf(run, run.state.farthest, 'en'), run, 'en', showsMore, {
+      report,
+      route: '',
+      page: undefined,
+      recheck: undefined,
+    });
   const keep = { success: 'Keep this.' };
   const ticket = { ticket: { appendix: 'Appendix.' } };
 
@@ -401,12 +406,6 @@ describe('the frame of a step', () => {
     [ticket, {}, true, 'Appendix.\n\nEnd.', false],
   ])('divides the debrief with the texts %j at %j, if more is %s', (texts, state, showsMore, text, hasMore) => {
     expect(frame(runAt(ending(texts), { stepIndex: 1, ...state }), showsMore, 'End.')).toMatchObject({ text, hasMore });
-  });
-
-  test('leaves one message at the end of an opener, and the score to `more`', () => {
-    const run = runAt(ending(keep), { stepIndex: 1, solved: ['a'] });
-    expect(frame(run, false, 'End.', true)).toMatchObject({ text: '**Cause.** One.', keep: '', hasOneMessage: true });
-    expect(frame(run, true, 'End.', true).text).toBe('**History.** Two.\n\nEnd.');
   });
 
   test('names the first step with an open goal, and the goals of the task in focus', () => {
