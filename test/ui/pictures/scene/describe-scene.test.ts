@@ -68,3 +68,11 @@ test('wires, revisions and what a command has lit are said, and namesakes get th
     'Highlighted: pod aaaaa.',
   ]);
 });
+
+test('the total of lost requests is said once the failures have ended', () => {
+  const totals = { answered: 399, lost: 19 };
+  const said = (outcome: 'answered' | 'failed') =>
+    describeScene(byOwner([group([], { visitors: [visitor([{ outcome }], { totals })] })]));
+  expect(said('answered')).toContain('visitor has lost 19 requests in all.');
+  expect(said('failed').join()).not.toContain('19');
+});

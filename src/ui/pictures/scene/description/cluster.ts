@@ -74,7 +74,7 @@ function withDistinctNames(scene: ClusterScene): ClusterScene {
 
 function visitorSentences(speaker: Speaker, visitor: Visitor, things: readonly Thing[]): string[] {
   const { words } = speaker;
-  const { answer, name, request, visits, word } = visitor;
+  const { answer, name, request, totals, visits, word } = visitor;
   const page = answer && words.quoted(answer);
   const calling = request === '' ? name : words.calls(name, request);
   const result = [word, page].filter(Boolean).join(', ');
@@ -86,6 +86,8 @@ function visitorSentences(speaker: Speaker, visitor: Visitor, things: readonly T
   const isFailing = isFault(visitor) && word !== '';
   // The pause of a visitor that is frozen or gone is no gap between two requests.
   const hasStopped = (visitor.health === 'warning' || visitor.isMissing) && visits.at(-1)?.outcome === 'silent';
+  // The count is said once it stands still, so that it is not news with each request.
+  const lost = visits.slice(-recentVisits).some(({ outcome }) => outcome === 'failed') ? 0 : (totals?.lost ?? 0);
   // Each request may get another page if several revisions answer, or if a page names its pod.
   const isSteady = versions.length < 2 && !things.some((each) => each.shape === 'pod' && answer.includes(each.name));
   return [
@@ -95,6 +97,7 @@ function visitorSentences(speaker: Speaker, visitor: Visitor, things: readonly T
       (hasStopped ? visits.slice(-1) : visits).map(({ outcome }) => outcome),
     ),
     ...(isFailing ? [`${name}: ${word}`] : []),
+    ...(lost > 0 ? [words.hasLost(name, lost)] : []),
     ...(versions.length > 0 ? [words.answersFrom(listOf(speaker, versions))] : []),
     ...(page && isSteady && !isFailing ? [`${name}: ${page}`] : []),
   ];

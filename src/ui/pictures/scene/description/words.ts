@@ -1,5 +1,5 @@
 /** The words that turn a scene into sentences. */
-import type { Bilingual } from '../../../../sim/lib/language.ts';
+import { type Bilingual, counted } from '../../../../sim/lib/language.ts';
 import type { Lifecycle, Shape } from '../../facts/thing.ts';
 
 /** For pods that have no word of their own. */
@@ -59,6 +59,7 @@ const en = {
   requestsFail: 'some requests fail',
   requestsSlow: 'some answers are slow',
   requestsAnswered: 'Requests are answered',
+  hasLost: (visitor: string, count: number) => `${visitor} has lost ${counted(count, 'request')} in all`,
   sendsNothing: 'No requests are sent',
   answersFrom: (revisions: string) => `Answers come from ${revisions}`,
   // Attention
@@ -115,6 +116,7 @@ const es: DescriptionWords = {
   requestsFail: 'algunas peticiones fallan',
   requestsSlow: 'algunas respuestas son lentas',
   requestsAnswered: 'Las peticiones reciben respuesta',
+  hasLost: (visitor, count) => `${visitor} ha perdido ${count} ${count === 1 ? 'petición' : 'peticiones'} en total`,
   sendsNothing: 'No se envían peticiones',
   answersFrom: (revisions) => `Las respuestas vienen de ${revisions}`,
   lit: (things) => `Se resalta: ${things}`,
