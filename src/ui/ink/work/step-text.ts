@@ -43,6 +43,9 @@ interface Content {
 /** A debrief of more pages takes the rows of the scene and the output after its first page. */
 const mostPagesBesideScene = 3;
 
+/** The recent changes take a page of their own before they take the shell's last rows. */
+const rowsSparedByChanges = 3;
+
 const byInputs = memoizeLast<readonly StepPage[]>();
 const byContent = memoizeLast<readonly StepPage[]>();
 
@@ -132,9 +135,9 @@ function pagesOf(content: Content, usual: PageSize, full: PageSize, model: Termi
 
 /** The changes follow the text: on its last page if they fit there, or else on a page of their own. */
 function withChanges(
-  { changes, lead, markdown, task }: Content,
+  { changes, fills, lead, markdown, task }: Content,
   size: PageSize,
-  { text, theme }: TerminalModel,
+  { state, text, theme }: TerminalModel,
 ): StepPage[] {
   const open = { ...size, lastRows: size.rows };
   const items = [
@@ -144,7 +147,7 @@ function withChanges(
   const pages = paginate(markdown, open, theme, task).filter(({ rows }) => rows.length > 0);
   const last = pages.at(-1);
   const together = [...(last ? [...last.rows, { text: '' }] : []), ...items.flat()];
-  if (together.length <= size.lastRows)
+  if (together.length <= size.lastRows - (fills === 'screen' || isWide(state) ? 0 : rowsSparedByChanges))
     return [...pages.slice(0, -1), { rows: together, commands: last?.commands ?? 0 }];
   const moreRow = (count: number) =>
     button(theme.paint('key', text.lesson.laterChanges(count)), { kind: 'key', name: 'enter' });

@@ -10,6 +10,7 @@ import { type Away, columnsOf, givingWayIn, isWide, type Layout, layoutOf } from
 import { dueTaskRows, wordsRows } from './lesson-words.ts';
 import { promptRows } from './output.ts';
 import { isWatched, picturePlaceOf } from './picture-place.ts';
+import { remarkRows } from './remark.ts';
 import { answerRowsOf, type Scroll, scrollOf } from './shell-place.ts';
 import { openPage } from './step-text.ts';
 
@@ -28,11 +29,21 @@ export function isWorkScreen(model: TerminalModel): boolean {
 
 /** @returns the same object for the same frame */
 export function workLayout(model: TerminalModel): WorkLayout {
-  const { state, terminal } = model;
-  const isAway = isPictureAway(terminal?.scrollback, state.textTurn) && !isWatched(model);
-  const layout = layouts.get(model) ?? (isAway ? withMostForShell(model) : layoutFor(model));
+  const known = layouts.get(model);
+  if (known) return known;
+  const usual = layoutFor(model);
+  const layout = needsMoreRows(model, usual) ? layoutFor(model, givingWayIn(usual)) : usual;
   layouts.set(model, layout);
   return layout;
+}
+
+/** A remark is never cut for the picture's sake, unless the learner has asked for the picture or has just repaired what it shows. */
+function needsMoreRows(model: TerminalModel, { shell }: Layout): boolean {
+  const { lesson, state, terminal } = model;
+  if (isWatched(model)) return false;
+  if (isPictureAway(terminal?.scrollback, state.textTurn)) return true;
+  const isPictureFirst = terminal?.scrollback.isPictureAsked || (lesson?.kind === 'do' && lesson.isStepDone);
+  return !isPictureFirst && remarkRows(model, shell.width).length > shell.height - 1;
 }
 
 function layoutFor(model: TerminalModel, away?: Away): WorkLayout {
@@ -49,10 +60,6 @@ function layoutFor(model: TerminalModel, away?: Away): WorkLayout {
   return { ...layoutOf(state, needs, hasColumns), away };
 }
 
-function withMostForShell(model: TerminalModel): WorkLayout {
-  return layoutFor(model, givingWayIn(layoutFor(model)));
-}
-
 /** Whether the answer to the learner's last line needs the picture's rows. */
 export function isAnswerLong(model: TerminalModel): boolean {
   if (!isWorkScreen(model)) return false;
@@ -67,7 +74,7 @@ export function workScroll(model: TerminalModel): Scroll {
 
 /** The same with all the rows that the shell can get. */
 export function fullScroll(model: TerminalModel): Scroll {
-  return scrollOf(model, withMostForShell(model).shell);
+  return scrollOf(model, layoutFor(model, givingWayIn(layoutFor(model))).shell);
 }
 
 /** @returns the prompt, or the line in which the learner types a filter or a name */

@@ -61,6 +61,8 @@ test('the program runs in the own cluster, and never beside another copy', { tim
   await app.sees('node p.mjs runs again');
 
   await stops(() => app.run('attach'));
+  await app.sees('show the picture');
+  app.press('esc');
   await app.sees('node p.mjs left to your terminal');
   await startsAgain(() => app.run('attach'));
 

@@ -35,7 +35,7 @@ test("Enter leads to the stage of a pack's project and back, and a word declines
   await finishFirstLook();
   expect(await opens('')).toBe('my-page');
   for (const line of ['solution use', 'try']) await app.run(line);
-  await app.sees(/Stage passed.*\n Enter ▸ next lesson: .* +next/);
+  await app.sees(/Stage passed +Enter ▸ next lesson: .* +next/);
   await app.run('next');
   expect(app.screen()).toContain('stage 2: A visitor is served');
   await app.run('back');

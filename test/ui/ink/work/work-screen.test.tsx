@@ -261,12 +261,15 @@ describe('at 80×24', () => {
     },
   );
 
-  test('a hint that does not fit puts the picture away, and a note that comes with a step does not', async () => {
+  test.each<[string, Partial<LessonView>]>([
+    ['a note that comes with a step', { stepIndex: 3, hints: ['text '.repeat(130)] }],
+    ['the reason why a fix does not count', { goals: [{ ...goal('Up.'), reason: 'text '.repeat(150) }] }],
+  ])('%s is not cut: it puts the picture away until Esc', async (_name, change) => {
     const app = await open();
-    app.change({ stepIndex: 3, hints: ['text '.repeat(200)] });
-    expect(app.parts().layout.away).toBeUndefined();
-    app.change({ hints: ['other '.repeat(300)] });
-    expect(app.parts().layout.away).toBe('picture');
+    app.change(change);
+    expect([app.parts().layout.away, app.parts().shell[0]]).toEqual(['picture', '─'.repeat(78)]);
+    app.press('esc');
+    expect([app.parts().layout.away, app.parts().shell[0]]).toEqual([undefined, expect.stringContaining('PgUp')]);
   });
 
   test("a question keeps its options and the output of its step's commands in sight, or says how to reach it", async () => {

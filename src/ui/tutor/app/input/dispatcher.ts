@@ -275,6 +275,6 @@ export class Dispatcher {
 /** Esc brings back the picture. Otherwise, on an empty prompt, it leaves the lesson. */
 function escapeAtPrompt(tutor: Tutor): void {
   const { shell } = tutor;
-  if (tutor.view.isPictureAway?.()) tutor.longOutput.showPicture();
+  if (tutor.view.isPictureAway?.()) tutor.longOutput.askForPicture();
   else if (!shell?.press('esc', '') && shell?.terminal.editor.line === '') tutor.give('lessons', 'esc');
 }

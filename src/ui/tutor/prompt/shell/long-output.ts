@@ -48,6 +48,14 @@ export class LongOutput {
     if (scrollback?.longAtTurn !== undefined) this.#set(scrollback, undefined);
   }
 
+  /** The picture then stays until the learner's next line, even if a remark does not fit below it. */
+  askForPicture(): void {
+    const scrollback = this.#host.shell()?.terminal.scrollback;
+    if (!scrollback) return;
+    scrollback.isPictureAsked = true;
+    this.#set(scrollback, undefined);
+  }
+
   #set(scrollback: Scrollback, textTurn: number | undefined): void {
     scrollback.longAtTurn = textTurn;
     this.#host.redraw();

@@ -37,6 +37,8 @@ export interface Scrollback {
   stepAt: number;
   /** The tutor's `textTurn` at which a long output put the picture away. */
   longAtTurn?: number | undefined;
+  /** The learner has asked for the picture since their last line. */
+  isPictureAsked?: boolean;
 }
 
 export function createScrollback(): Scrollback {
@@ -100,6 +102,7 @@ export function redraw(scrollback: Scrollback): void {
 /** What is printed from now on answers a new line of the learner. */
 export function markEntered(scrollback: Scrollback): void {
   scrollback.enteredAt = scrollback.lines.length - 1;
+  scrollback.isPictureAsked = false;
 }
 
 /** What was printed and said before belongs to earlier steps. */
