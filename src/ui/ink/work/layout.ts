@@ -44,7 +44,7 @@ const fixedRows = 4;
 const lowestWithPicture = 22;
 /** The last row of the picture's place has its controls, or else is empty. */
 export const usualPictureRows = 8;
-const mostPictureRows = { above: 18, beside: 25 };
+const mostPictureRows = 18;
 /** The rows that the longest page leaves to the shell in a standard terminal. Below a picture, the shell can get its rows too. */
 const leastShellRows = { belowPicture: 2, alone: 7 };
 /** The words get an empty row below them only while the shell keeps this many. */
@@ -78,8 +78,7 @@ export function hasRoomForPicture({ height, width }: ScreenSize): boolean {
 export function pictureRowsOf(size: ScreenSize): number {
   if (!hasRoomForPicture(size)) return 1;
   const further = Math.max(0, size.height - usualHeight);
-  if (isWide(size)) return Math.min(usualPictureRows + Math.floor((further * 2) / 3), mostPictureRows.beside);
-  return Math.min(usualPictureRows + Math.floor(further / 2), mostPictureRows.above);
+  return Math.min(usualPictureRows + Math.floor(further / 2), mostPictureRows);
 }
 
 function gapAboveWords({ height }: ScreenSize): number {
