@@ -1,6 +1,6 @@
 /** What the big screen draws below the headline: the stage, a close-up or the lesson's scene; or only the visitor's strip, above something that needs the screen. */
 
-import { isOfCluster } from '../../pictures/scene/scene.ts';
+import { isMechanism, isOfCluster } from '../../pictures/scene/scene.ts';
 import { traceInSight } from '../../tutor/live-cluster/trace-scroll.ts';
 import { replayFillsBigScreen } from '../../tutor/modes/talk/big-screen/big-screen-view.ts';
 import { sceneryOf } from '../../tutor/modes/talk/big-screen/scenery.ts';
@@ -10,7 +10,7 @@ import type { PaneSize } from '../pane.ts';
 import { composeTrace } from '../parts/trace.ts';
 import { rowsWithNodes } from '../scene/by-node/large/layout.ts';
 import { drawStrip, senderOf } from '../scene/by-node/large/strip.ts';
-import { mechanismCaption } from '../scene/draw-mechanism.ts';
+import { headlinePhrase, mechanismCaption } from '../scene/draw-mechanism.ts';
 import { drawScene } from '../scene/draw-scene.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { drawCloseUp } from './close-ups/draw-close-up.ts';
@@ -60,7 +60,10 @@ export function sceneLines({ width, height }: PaneSize, model: TerminalModel): r
   }
   const room = { width, height: isOfCluster(scene) ? height : Math.min(height, wholeSceneRows) };
   const rows = drawScene(scene, { ...room, theme, traffic, isLarge: true });
-  return rows.slice(0, height).map((row) => row.text);
+  // A close-up that has no room leaves its caption.
+  const shown =
+    rows.length === 0 && isMechanism(scene) ? mechanismCaption(scene, width, theme, headlinePhrase(scene)) : rows;
+  return shown.slice(0, height).map((row) => row.text);
 }
 
 /** @returns the scene in the rows that `lines` leave, and `lines` below it. A change that is played slowly has its own sentence */

@@ -46,7 +46,7 @@ export function mechanismCaption(scene: MechanismScene, width: number, theme: Th
   return [paintPhrase(asManyAsFit([notesInRow(scene, width), visitorsPhrase(scene), last], width), theme)];
 }
 
-function headlinePhrase(scene: MechanismScene): Phrase {
+export function headlinePhrase(scene: MechanismScene): Phrase {
   const { health, text } = headlineOf(scene);
   return [span(glyphs[health], healthStyle[health]), span(` ${text}`)];
 }
