@@ -158,6 +158,13 @@ export class Canvas {
     }
   }
 
+  /** Whether so many cells from this one on hold no line and no text. */
+  isBlank(x: number, y: number, width: number): boolean {
+    const start = y * this.width;
+    const ways = this.#ways.subarray(start + Math.max(0, x), start + Math.min(this.width, x + width));
+    return x + width <= this.width + 1 && ways.every((way) => way === 0);
+  }
+
   hasLine(cell: Point): boolean {
     return this.#jointAt(cell) !== undefined;
   }

@@ -44,6 +44,8 @@ export interface Group {
   readonly entrance: readonly Thing[];
   /** From left to right: a caller stands before what it calls. */
   readonly tiers: readonly Tier[];
+  /** The number of further tiers in its frame, which a medium only counts. */
+  readonly furtherCount?: number | undefined;
 }
 
 /** The pods behind one Service, or of one workload, with what they use. Any of its parts may be empty. */

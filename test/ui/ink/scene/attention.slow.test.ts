@@ -19,7 +19,10 @@ test('a selector lights its pods until the next step, whose text has their names
   const tutor = await openTutor(1, 'en', { lessonId: 'first-labels' });
   onTestFinished(tutor.close);
   await tutor.settled();
-  const lit = () => [...tutor.screen().matchAll(/┏ ● (\S+)/g)].map(([, name]) => name);
+  const { theme } = tutor.app.model();
+  const litName = (name: string) => theme.paint('selected', theme.paint('accent', theme.paint('bold', name)));
+  const lit = () =>
+    ['cache', 'menu', 'web', 'web-test'].filter((name) => tutor.frame().join('\n').includes(litName(name)));
   expect(lit()).toEqual([]);
   await tutor.run('kubectl get pods -l app=web');
   expect([lit(), tutor.screen()]).toEqual([['web', 'web-test'], expect.stringContaining('app=web: 2 of 4 pods')]);
@@ -29,6 +32,5 @@ test('a selector lights its pods until the next step, whose text has their names
     await tutor.run('next');
     expect(lit()).toEqual([]);
   }
-  const { theme } = tutor.app.model();
   expect(tutor.frame().join('\n')).toContain(`pod ${theme.paint('bold', theme.paint('code', 'cache'))}`);
 });

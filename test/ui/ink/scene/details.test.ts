@@ -10,11 +10,11 @@ const image: Detail = { kind: 'field', name: 'image', value: 'menu:1.0' };
 
 function firstRowOf(...details: readonly Detail[]) {
   const level: Brush['level'] = { ...plainLevel, details: ['field'], mostOfKind: 1 };
-  const [row = []] = detailRows({ details } as Thing, { level, scene: byOwner([]), controls: [] });
+  const [row = []] = detailRows({ details } as Thing, { level, scene: byOwner([]) });
   return row.map(({ text }) => text).join('');
 }
 
-test('the fields that are left out are counted, unless the count would read as a sum', () => {
-  expect(firstRowOf(image, replicas)).toBe('image: menu:1.0 +1');
-  expect(firstRowOf(replicas, image)).toBe('replicas: 2 …');
+test('the fields that are left out are counted in words', () => {
+  expect(firstRowOf(image, replicas)).toBe('image: menu:1.0 +1 more');
+  expect(firstRowOf(replicas, image)).toBe('replicas: 2 +1 more');
 });

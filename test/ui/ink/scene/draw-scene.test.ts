@@ -4,8 +4,7 @@ import { clickAt } from '../../../../src/ui/ink/rows.ts';
 import { drawScene } from '../../../../src/ui/ink/scene/draw-scene.ts';
 import type { SceneRoom } from '../../../../src/ui/ink/scene/parts/room.ts';
 import { asciiLine, createTheme } from '../../../../src/ui/ink/theme.ts';
-import type { PictureControl } from '../../../../src/ui/pictures/controls/control.ts';
-import { broken } from '../../../../src/ui/pictures/facts/thing.ts';
+import { broken, type State } from '../../../../src/ui/pictures/facts/thing.ts';
 import { type ByOwnerScene, type Note, noAttention } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
 import { levelsOf } from '../../../../src/ui/pictures/scene/levels.ts';
 import {
@@ -34,9 +33,7 @@ function drawn(scene: ByOwnerScene, height: number, room: Partial<SceneRoom> = {
 }
 
 test('the samples look as in their golden frames', () => {
-  const frames = Object.entries(samples).flatMap(([name, scene]) =>
-    [7, 1].map((height) => `# ${name}, 78×${height}\n${drawn(scene, height)}\n`),
-  );
+  const frames = Object.entries(samples).map(([name, scene]) => `# ${name}, 78×7\n${drawn(scene, 7)}\n`);
   const roomy = [
     `# rollingUpdate, 118×16\n${drawn(samples.rollingUpdate, 16, { width: 118 })}\n`,
     `# rollingUpdate, large print\n${drawn(samples.rollingUpdate, 14, { width: 98, isLarge: true })}\n`,
@@ -47,7 +44,7 @@ test('the samples look as in their golden frames', () => {
 
 test('every sign has a form in ASCII', () => {
   for (const scene of Object.values(samples))
-    for (const height of [1, 7, 20]) expect(asciiLine(drawn(scene, height).replaceAll('◌', ''))).not.toContain('?');
+    for (const height of [3, 7, 20]) expect(asciiLine(drawn(scene, height).replaceAll('◌', ''))).not.toContain('?');
 });
 
 describe('more room shows more', () => {
@@ -58,22 +55,21 @@ describe('more room shows more', () => {
   });
 
   test('a higher room never loses the details of the subject', () => {
-    for (let height = 4; height <= 20; height++)
+    for (let height = 7; height <= 20; height++)
       expect(drawn(samples.configMap, height)).toContain('SPECIAL=cheesecake');
   });
 
   test('many pods become a count, and one in trouble keeps its name', () => {
     const many = Array.from({ length: 40 }, (_, index) => pod(`p${index}`, index === 20 ? 'failing' : 'ready'));
     const scene = byOwner([group([tier({ owners: [owner('Deployment', 'web', many)] })])]);
-    expect(drawn(scene, 6)).toMatch(/✗ p20.*\+ ●×36/);
-    expect(drawn(scene, 1)).toBe('Deployment web ●×39 ✗ CrashLoopBackOff');
+    expect(drawn(scene, 7)).toMatch(/✗ p20 +\+34 more.*\n.* CrashLoopBackOff/);
   });
 
-  test('a visitor that has sent nothing yet has a row in its card, from which its wire leaves', () => {
+  test('a visitor that has sent nothing yet has its wire', () => {
     const [client, web] = [visitor([], { request: '', word: '' }), thing('service', 'Service', 'web')];
     const groups = [group([tier({ services: [web], pods: pods([pod('web')]) })], { visitors: [client] })];
     const scene = byOwner(groups, { links: [link('traffic', client, web)] });
-    expect(drawn(scene, 14, { width: 118 })).toMatch(/│ +├─+▸ \( Service web/);
+    expect(drawn(scene, 14, { width: 118 })).toMatch(/visitor ─+▸ \( Service web/);
   });
 
   test('details that are left out are counted, and a picked label stays', () => {
@@ -82,20 +78,24 @@ describe('more room shows more', () => {
       askedDetails: ['label'],
       attention: { ...noAttention, picked: ['h=x'] },
     });
-    expect(drawn(scene, 8)).toContain('✓ h=x +2');
+    expect(drawn(scene, 8)).toContain('✓ h=x +2 more');
   });
 
-  test('the first group keeps its box, and the others are named below it', () => {
-    const names = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth'];
+  test('workloads that have no room for boxes are a table, which names or counts them all', () => {
+    const names = Array.from({ length: 16 }, (_, index) => `workload-${index}`);
     const groups = names.map((name) => group([tier({ owners: [owner('Deployment', name, [pod(`${name}-0`)])] })]));
-    const picture = drawn(byOwner(groups), 6);
-    expect(picture).toMatch(/╰ (Deployment )?first/);
-    for (const name of names) expect(picture).toContain(name);
+    const picture = drawn(byOwner(groups), 7);
+    expect(picture).toMatch(/^Deployment workload-0 ●/);
+    const counted = Number(/\+(\d+) more$/.exec(picture)?.[1]);
+    expect((picture.match(/workload-/g)?.length ?? 0) + counted).toBe(names.length);
   });
 
-  test('a long path keeps its order, and in one row its trouble', () => {
-    expect(drawn(samples.tenWorkloads, 6)).toMatch(/web.*cart.*catalog.*checkout.*payment.*api.*db/s);
-    expect(drawn(samples.tenWorkloads, 1)).toMatch(/api ✗✗ CrashLoopBackOff.*\+\d more$/);
+  test('a table keeps the order of a long path, and its trouble', () => {
+    expect(drawn(samples.tenWorkloads, 7)).toMatch(/web.*cart.*catalog.*api +✗ ✗ +CrashLoopBackOff.*also:/s);
+  });
+
+  test('a room that is too low has no picture', () => {
+    expect(drawn(samples.tenWorkloads, 2)).toBe('');
   });
 });
 
@@ -111,7 +111,7 @@ describe('wires', () => {
     return rows[y - 1]?.[(rows[y]?.indexOf(name) ?? 0) - 2];
   };
 
-  test.each([5, 6])('lead only to the pods that have a link, in %i rows', (height) => {
+  test.each([5, 7])('lead only to the pods that have a link, in %i rows', (height) => {
     const picture = drawn(
       { ...scene, links: [link('traffic', service, ready), link('traffic', service, gone, broken(''))] },
       height,
@@ -124,14 +124,28 @@ describe('wires', () => {
   });
 
   test('do not exist without a link', () => {
-    for (const height of [1, 2, 5, 12]) expect(drawn(scene, height)).not.toMatch(/[▾▸┴┬]/);
+    for (const height of [3, 5, 12]) expect(drawn(scene, height)).not.toMatch(/[▾▸┴┬]/);
+  });
+
+  test('end at a wall that has stopped a request, and else pass its door', () => {
+    const wall = thing('policy', 'NetworkPolicy', 'web');
+    const walled = (state?: State) =>
+      drawn(
+        byOwner([group([tier({ services: [service], wall, owners: [owner('StatefulSet', 'web', [ready])] })])], {
+          links: [link('traffic', service, state ? wall : ready, state)],
+        }),
+        7,
+      );
+    expect(walled()).toMatch(/╔═+╪.*▾/s);
+    expect(walled(broken(''))).toMatch(/╔═+✗/);
+    expect(walled(broken(''))).not.toMatch(/[╪▾]/);
   });
 
   test('are thick where the latest request has passed', () => {
     const links = [link('traffic', service, ready)];
     const trips = [{ key: '1', way: [service.key, ready.key], isAnswered: true }];
-    expect(drawn({ ...scene, links }, 6)).not.toMatch(/[━┃]/);
-    expect(drawn({ ...scene, links, trips }, 6)).toMatch(/[━┃]/);
+    expect(drawn({ ...scene, links }, 7)).not.toMatch(/[━┃]/);
+    expect(drawn({ ...scene, links, trips }, 7)).toMatch(/[━┃]/);
   });
 });
 
@@ -140,7 +154,7 @@ describe('notes', () => {
   const at = 'service/default/api';
   const mended: Note = { moment: 'mended', health: 'good', at, text: 'port 8888 → 8080', was };
 
-  test.each([1, 2, 4, 6, 12])('a cause and its repair are said in %i rows', (height) => {
+  test.each([4, 7, 12])('a cause and its repair are said in %i rows', (height) => {
     expect(drawn(samples.incident, height)).toContain(`✗ ${was}`);
     expect(drawn(shop(['web', 'api'], 'ready', [mended]), height)).toContain('port 8888 → 8080');
   });
@@ -162,42 +176,51 @@ describe('notes', () => {
   });
 });
 
-test('a rollout keeps the height and the width of its picture', () => {
-  const [rolling] = samples.rollingUpdate.groups;
-  const calm = rolling?.tiers.map((each) => ({
-    ...each,
-    owners: each.owners.map((deployment) => ({ ...deployment, owners: deployment.owners.slice(0, 1) })),
-  }));
-  const groups = [group(calm ?? [], { visitors: rolling?.visitors ?? [] })];
-  const before = { ...samples.rollingUpdate, groups, links: samples.rollingUpdate.links.slice(0, -1) };
-  const outline = (picture: string) => picture.split('\n').map((row, y) => (y < 2 ? 0 : row.length));
-  for (const height of [6, 7, 9])
-    expect(outline(drawn(before, height))).toEqual(outline(drawn(samples.rollingUpdate, height)));
+test('a click on a name opens its X-ray', () => {
+  const row = drawScene(samples.rollingUpdate, { width: 78, height: 7, theme }).find(({ text }) =>
+    text.includes('mh4f4'),
+  );
+  const click = clickAt(row, row?.text.indexOf('mh4f4') ?? 0);
+  expect(click).toEqual({ kind: 'command', command: 'xray', argument: 'pod/default/mh4f4' });
 });
 
-test('a click on a name opens its X-ray, and a control sits on its thing', () => {
-  const at = 'deployment/default/menu';
-  const more = { label: 'Add a replica', verb: 'add a pod', line: 'kubectl scale deployment menu --replicas=4' };
-  const controls: PictureControl[] = [{ kind: 'replicas', at, name: 'menu', count: 3, fewer: undefined, more }];
-  const rows = drawScene(samples.rollingUpdate, { width: 78, height: 7, theme, controls });
-  const click = (text: string) => {
-    const row = rows.find((each) => each.text.includes(text));
-    return clickAt(row, row?.text.indexOf(text) ?? 0);
-  };
-  expect(click('mh4f4')).toEqual({ kind: 'command', command: 'xray', argument: 'pod/default/mh4f4' });
-  expect(click('[+]')).toEqual({ kind: 'touch', key: `more ${at}` });
-  expect(click('[−]')).toBeUndefined();
-  expect(drawn(samples.rollingUpdate, 7)).not.toContain('[+]');
+test('a name that leaves out its workload begins with a gap', () => {
+  const own = [pod('bv8tx', 'ready', [], { group: 'menu' }), pod('menu-0')];
+  expect(drawn(byOwner([group([tier({ owners: [owner('Job', 'menu', own)] })])]), 7)).toMatch(/● …bv8tx +● menu-0/);
 });
 
-test('an application that is too large for boxes lists the calls between its Services', () => {
-  const names = [...'abcdefghijkl'].map((letter) => `${letter}-service-of-the-shop`);
+test('a fault has its whole status, below its pod or else in a note', () => {
+  const failing = pod('cnvzx', 'failing', [], broken('CreateContainerConfigError'));
+  const at = 'deployment/default/web';
+  const notes: Note[] = [{ moment: 'symptom', health: 'broken', at, text: `1 ${failing.word}` }];
+  for (let count = 1; count <= 12; count++) {
+    const well = Array.from({ length: count }, (_, index) =>
+      pod(`pod-${index}`, 'ready', [detail('node', '', 'node-1')]),
+    );
+    const picture = drawn(
+      byOwner([group([tier({ owners: [owner('Deployment', 'web', [...well, failing])] })])], { notes }),
+      7,
+    );
+    expect(picture).toContain('✗ cnvzx');
+    expect(picture.match(/CreateContainerConfigError/g), picture).toHaveLength(1);
+  }
+});
+
+test('a frame counts the tiers that are left out, and does not claim to be empty', () => {
+  const frame = thing('namespace', 'Namespace', 'shop', [], { word: '1 pod' });
+  const picture = drawn(byOwner([group([], { frame, furtherCount: 1 })]), 7);
+  expect(picture).toContain('+1 more');
+  expect(picture).not.toContain('no pods');
+});
+
+test('an application that is too large for boxes names the calls between its Services', () => {
+  const names = [...'abcdefghijkl'].map((letter) => `${letter}-service`);
   const tiers = names.map((name) =>
     tier({ services: [thing('service', 'Service', name)], owners: [owner('Deployment', name, [pod(name)])] }),
   );
   const call = (from: number, to: number) => link('traffic', tiers[from]!.owners[0]!, tiers[to]!.services[0]!);
   const text = drawn(byOwner([group(tiers)], { links: [call(0, 4), call(0, 7), call(4, 9)] }), 9);
-  expect(text).toContain(`${names[0]} ─▸ ${names[4]}, ─▸ ${names[7]}\n${names[4]} ─▸ ${names[9]}`);
+  expect(text).toMatch(/Deployment a-service.*─▸ e-service, +─▸ h-service\n.*Deployment e-service.*─▸ j-service/s);
 });
 
 test("an autoscaler's load stands above its target, and each pod has its own", () => {
@@ -207,10 +230,10 @@ test("an autoscaler's load stands above its target, and each pod has its own", (
   const scaler = thing('other', 'HPA', 'menu', details, { word: 'cpu: 180%/50%' });
   const menu = owner('Deployment', 'menu', [pod('bv8tx', 'ready', [load('', '360m', 0.9)])]);
   const scene = byOwner([group([tier({ owners: [menu], chains: [[scaler]] })])], { askedDetails: ['load'] });
-  const rows = drawn(scene, 4).split('\n');
+  const rows = drawn(scene, 7).split('\n');
   expect(rows[1]).toContain('cpu    ███████████░ 180%');
   expect(rows[2]).toContain('target ███░░░░░░░░░  50%');
   expect(rows[3]).toContain('╰ 1 to 6 pods ─');
-  expect(drawn(scene, 4)).toContain('▇ 360m');
+  expect(drawn(scene, 7)).toContain('▇ 360m');
   expect(asciiLine('▁▂▃▄▅▆▇█')).not.toContain('?');
 });

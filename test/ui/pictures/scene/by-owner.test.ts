@@ -272,3 +272,20 @@ test('every entry gives a scene, also when objects and etcd are gone', async () 
   await type('ssh cp-1 rm -r /var/lib/etcd');
   await drawAll();
 });
+
+test('a namespace whose workloads have no room counts them, or is left out with them', async () => {
+  const { run, scene } = await openCluster();
+  const deployments = Array.from({ length: 13 }, (_, index) => `d${index}`);
+  await run(
+    'kubectl create namespace shop',
+    'kubectl -n shop create deployment a --image=nginx:1.27 --replicas=0',
+    ...deployments.map((name) => `kubectl create deployment ${name} --image=nginx:1.27 --replicas=0`),
+  );
+  const framesOf = async (picture: string[]) => {
+    const drawn = await scene(lessonOf(picture));
+    const groups = drawn.kind === 'byOwner' ? drawn.groups : [];
+    return groups.map(({ frame, furtherCount = 0, tiers }) => `${frame?.name} ${tiers.length}+${furtherCount}`);
+  };
+  expect(await framesOf(['namespace/default', 'namespace/shop'])).toEqual(['default 12+1', 'shop 0+1']);
+  expect(await framesOf(['namespace/default', 'deployment/shop/a'])).toEqual(['default 12+1']);
+});

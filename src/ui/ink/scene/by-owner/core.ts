@@ -14,48 +14,50 @@ import {
 } from '../parts/block.ts';
 import { detailRows } from '../parts/details.ts';
 import { edgeOf } from '../parts/look.ts';
-import { flowed, separated, span, widthOf } from '../parts/phrase.ts';
+import { dot, flowed, type Phrase, separated, span, widthOf } from '../parts/phrase.ts';
 import { headingOf } from '../parts/things.ts';
 import { keysOfCore } from './members.ts';
 import { ownerBox } from './owner-box.ts';
-import { once, type Pen } from './pen.ts';
-import { podsBlock } from './pods-in-box.ts';
+import type { Pen } from './pen.ts';
+import { podsBlock, type Seating } from './pods-in-box.ts';
 
 /** Of a wall, with its doors. */
-const longestLabel = 56;
+const longestLabel = 48;
+/** The door is this far from the left end of its wall, above the first pod. */
+export const doorOffset = 4;
 
 export function isCalled(tier: Tier, { outline }: Pen): boolean {
   return keysOfCore(tier).some((key) => outline.called.has(key));
 }
 
-/** Whether the wires fan out inside the wall or the Deployment's frame, so that only one of them crosses it. */
-export function holdsBus({ owners, pods, services, wall }: Tier, { form, outline }: Pen): boolean {
-  const isOneFrame =
-    form.nest === 'frame' && owners.length === 1 && outline.nested.has(owners[0]?.key ?? '') && pods.total === 0;
-  return form.hasBus && services.length > 0 && (wall !== undefined || isOneFrame);
+/** Whether the wires from its Services fan out inside its wall, so that only one of them crosses it. */
+function holdsBus({ services, wall }: Tier, { form }: Pen): boolean {
+  return form.hasBus && services.length > 0 && wall !== undefined;
 }
 
-export function coreOf(tier: Tier, pen: Pen): Block {
-  const { countsGone, hasBus, hasSpare, isBrief, nest, pods } = pen.form;
-  return once(
-    pen,
-    tier,
-    ['core', pods, countsGone, nest, isBrief, hasSpare, tier.wall ? hasBus : holdsBus(tier, pen)],
-    () => {
-      const isWired = tier.services.length > 0 || isCalled(tier, pen);
-      const hasLoose = tier.pods.total > 0 || tier.pods.listed.length > 0;
-      const loose = hasLoose
-        ? podsBlock(tier.pods, pen, { isWired, isLoose: true, hasGroup: true, hasRevision: true })
-        : noBlock;
-      const hasBusRow = holdsBus(tier, pen);
-      const core = beside([
-        ...ownersOf(tier).map((owner) => ownerBox(owner, pen, isWired, hasBusRow && !tier.wall)),
-        // A tile has no frame for the head of its wire.
-        hasLoose && isWired && pods === 'tiles' ? stacked([lines([[]]), loose]) : loose,
-      ]);
-      return tier.wall ? walled(tier.wall, hasBusRow ? stacked([lines([[]]), core]) : core, pen) : core;
-    },
+/** A wire from the side reaches a single pod only in its own row. */
+export function mannerOf(tier: Tier, pen: Pen): Seating['manner'] {
+  const { chains, hasOwnClaims, owners, pods, services, sources } = tier;
+  const manner = pen.form.pods;
+  if (manner !== 'byWires') return hasOwnClaims && pen.form.sides !== 'below' ? 'rows' : manner;
+  const isUsed = sources.length > 0 || chains.some(([first]) => first?.shape === 'claim');
+  const isShared = owners.length > 0 || pods.total > 1;
+  return hasOwnClaims || (isUsed && isShared && services.length === 0) ? 'rows' : 'columns';
+}
+
+/** @param reach  where there is room, a single box is at least this wide */
+export function coreOf(tier: Tier, pen: Pen, reach: number): Block {
+  const { chains, owners, pods, services, sources, wall } = tier;
+  const manner = { manner: mannerOf(tier, pen), isWired: services.length > 0 || isCalled(tier, pen) };
+  const planned = Math.max(pods.total, pods.listed.length);
+  const loose = planned > 0 ? podsBlock(pods, pen, { ...manner, planned, hasGroup: true, hasRevision: true }) : noBlock;
+  // Pods without a box stand level with those in one, below the heads of their wires.
+  const isLowered = planned > 0 && (manner.isWired || owners.length + chains.length + sources.length > 0);
+  const boxes = ownersOf(tier).map((owner) =>
+    ownerBox(owner, pen, manner, owners.length + planned > 1 ? 0 : wall ? longestLabel : reach),
   );
+  const core = beside([...boxes, isLowered ? stacked([lines([[]]), loose]) : loose], planned > 0 ? 2 : 1);
+  return wall ? walled(wall, holdsBus(tier, pen) ? stacked([lines([[]]), core]) : core, pen) : core;
 }
 
 /** Where a pod's own claim stands in its row, a mount need not name it, and leaves its room to the word of a pod that is not Ready. */
@@ -71,31 +73,37 @@ function ownersOf({ chains, hasOwnClaims, owners }: Tier): readonly Owner[] {
   return owners.map((owner) => ({ ...owner, pods: { ...owner.pods, listed: owner.pods.listed.map(shortened) } }));
 }
 
-/** A double line around the pods. Its rules are the doors, and stand in its lower edge or above it. */
+/**
+ * A double line around the pods. Requests come from above, so its rules stand there, beside the door; those that are too long stand below the pods.
+ * Without a row for its lower edge, its name stands in the upper one.
+ */
 function walled(wall: Thing, core: Block, pen: Pen): Block {
   const { form, scene } = pen;
   const title = headingOf(wall, pen, form);
-  const rules = detailRows(wall, pen).map((rule) => [span('╡ ', 'plain'), ...rule, span(' ╞', 'plain')]);
-  const isInEdge = widthOf(separated([title, ...rules])) <= longestLabel;
-  const label = isInEdge ? separated([title, ...rules]) : title;
-  const doors = isInEdge ? [] : flowed(rules, Math.max(core.width, widthInEdge(label)));
-  const inside = stacked([core, lines(doors)]);
-  const top = form.hasBus ? 1 : 0;
+  const rules = detailRows(wall, pen);
+  const upper = (own: readonly Phrase[]) => separated([form.hasBus ? [] : title, ...own], dot);
+  const isInEdge = widthOf(upper(rules)) <= longestLabel;
+  const label = upper(isInEdge ? rules : []);
+  const inside = stacked([core, lines(isInEdge ? [] : flowed(rules, Math.max(core.width, widthOf(title)), dot))]);
   const { style } = edgeOf(wall, scene, 'plain');
   const [side, line] = wall.isMissing ? ['┆', '╌'] : ['║', '═'];
+  const edge = (ends: string, width: number) => [span(ends[0] + line.repeat(width - 2) + ends[1], style)];
   return keyed(wall.key, {
-    width: Math.max(inside.width + 4, widthInEdge(label)),
+    width: Math.max(inside.width + 4, doorOffset + widthInEdge(label), widthInEdge(title)),
     widest: widestOf(inside) + 4,
-    height: inside.height + top + 1,
+    height: inside.height + 1 + Number(form.hasBus),
     draw(sheet, area) {
       const { width, x, y } = area;
-      const bottom = y + inside.height + top;
-      for (let row = y; row < bottom; row++)
+      const bottom = y + inside.height + 1;
+      for (let row = y + 1; row < bottom; row++)
         for (const column of [x, x + width - 1]) sheet.put(column, row, side, style);
-      if (form.hasBus) sheet.phrase(x, y, [span(`╔${line.repeat(width - 2)}╗`, style)]);
-      sheet.phrase(x, bottom, [span(`╚${line.repeat(width - 2)}╝`, style)]);
-      writeInEdge(sheet, { ...area, y: bottom }, label);
-      inside.draw(sheet, { x: x + 2, y: y + top, width: width - 4, height: inside.height });
+      sheet.phrase(x, y, edge('╔╗', width));
+      writeInEdge(sheet, { ...area, x: x + doorOffset }, label);
+      if (form.hasBus) {
+        sheet.phrase(x, bottom, edge('╚╝', width));
+        writeInEdge(sheet, { ...area, y: bottom }, title);
+      }
+      inside.draw(sheet, { x: x + 2, y: y + 1, width: width - 4, height: inside.height });
     },
   });
 }

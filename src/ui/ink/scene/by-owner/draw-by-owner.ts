@@ -1,110 +1,101 @@
-/** Draws the arrangement by owner in characters. */
-
-import type { Thing } from '../../../pictures/facts/thing.ts';
-import { type ByOwnerScene, thingsOf } from '../../../pictures/scene/cluster-scene.ts';
+/** Draws the arrangement by owner in characters. The picture stands at the top left, and the last row is kept for the notes. */
+import { type ByOwnerScene, type Note, thingsOf } from '../../../pictures/scene/cluster-scene.ts';
 import { thingsThatSay } from '../../../pictures/scene/repeated-notes.ts';
 import type { Row } from '../../rows.ts';
-import { widestOf } from '../parts/block.ts';
-import { isMoment, noteRows, notesInRow, rowsForMoments } from '../parts/notes.ts';
-import {
-  firstThatFits,
-  isEmpty,
-  type Phrase,
-  paintPhrase,
-  separated,
-  span,
-  wideGap,
-  widthOf,
-} from '../parts/phrase.ts';
+import { type Block, beside, stacked, widestOf } from '../parts/block.ts';
+import { isMoment, noteRows, rowsForMoments } from '../parts/notes.ts';
+import { asManyAsFit, isEmpty, type Phrase, paintPhrase, separated, span, wideGap, widthOf } from '../parts/phrase.ts';
 import type { SceneRoom } from '../parts/room.ts';
 import { Sheet } from '../parts/sheet.ts';
-import { type Layout, layoutOf } from './fit.ts';
-import { callsInRows, groupsInRows } from './in-rows.ts';
+import { type Form, formsFor, levelOf, tableForm } from './form.ts';
+import { groupBlock } from './group.ts';
+import { outlineOf } from './outline.ts';
+import { hasParts } from './owner-box.ts';
+import { captionOf } from './owner-label.ts';
+import type { Pen } from './pen.ts';
+import { writeStatuses } from './statuses.ts';
+import { tableOf } from './table.ts';
 import { drawWires } from './wires.ts';
 
-const lowestBox = 3;
-/** From this height on, extras leave a row to the notes that come and go. */
-const roomyFrom = 8;
-/** A picture that needs less does not grow beyond this width, because the eye would have to travel too far. */
-const widestStretch = 120;
+/** A tier of the table, its last row, and the notes. */
+const leastHeight = 3;
+const groupGap = 3;
+/** From this height on, a pod in large print is tall. */
+const tallFrom = 18;
 
-/** @returns at most `room.height` rows of at most `room.width` cells */
-export function drawByOwner(whole: ByOwnerScene, room: SceneRoom): Row[] {
-  const things = thingsOf(whole);
-  const scene = { ...whole, notes: whole.notes.filter((note) => thingsThatSay(note, whole).length === 0) };
-  const { caption, picked } = scene.attention;
-  const captionRow = firstThatFits([[span(caption, 'accent')]], room.width);
-  // The picture gives up rows for its causes and repairs, for a symptom or what it does not draw, and for what a selector has found.
-  const owed = Math.max(
-    rowsForMoments(scene, room.width),
-    Number(scene.notes.some(({ at, moment }) => moment === 'symptom' || at === undefined)),
-  );
-  const height = room.height - owed - Number(picked.length > 0 && !isEmpty(captionRow));
-  const layout =
-    height >= lowestBox
-      ? layoutOf(scene, { ...room, height }, Math.min(height, room.height - Number(room.height >= roomyFrom)))
-      : undefined;
-  const isUnnamed = layout !== undefined && layout.pen.level.pods === 'counts';
-  return layout
-    ? drawLayout(layout, isUnnamed ? whole : scene, things, captionRow, room)
-    : inRows(scene, things, captionRow, room).map((row) => paintPhrase(row, room.theme));
-}
-
-function drawLayout(
-  { block, pen }: Layout,
-  scene: ByOwnerScene,
-  things: readonly Thing[],
-  caption: Phrase,
-  room: SceneRoom,
-): Row[] {
-  const width = Math.min(
-    room.width,
-    Math.max(block.width, Math.min(widestOf(block), room.isLarge ? room.width : widestStretch)),
-  );
-  const x = Math.floor((room.width - width) / 2);
+/** @returns at most `room.height` rows of at most `room.width` cells, and none if the room is too low */
+export function drawByOwner(scene: ByOwnerScene, room: SceneRoom): Row[] {
+  if (room.height < leastHeight) return [];
+  const { block, pen } = layoutOf(scene, room);
+  const width = Math.min(room.width, widestOf(block));
+  // An audience looks at the middle of the screen.
+  const x = room.isLarge ? Math.floor((room.width - width) / 2) : 0;
   const sheet = new Sheet(room.width, block.height);
   block.draw(sheet, { x, y: 0, width, height: block.height });
   drawWires(sheet, pen.wires, scene, pen.isLarge);
-  const free = room.height - block.height;
-  const hasCaption = !isEmpty(caption) && free > rowsForMoments(scene, room.width);
-  const marked = scene.notes.filter(isMoment).map(({ at }) => at);
-  const columnOf = (key: string) => {
-    const area = sheet.areas.get(key);
-    return area && (marked.includes(key) || area.y + area.height === block.height) ? area.x : undefined;
-  };
-  const below = [
-    ...(hasCaption ? [[span(' '.repeat(Math.min(x, room.width - widthOf(caption)))), ...caption]] : []),
-    ...noteRows(scene, { width: room.width, height: free - Number(hasCaption), things, columnOf, left: x }),
-  ];
+  const unsaid = writeStatuses(sheet, pen.statuses, scene.language);
+  const isSaid = (note: Note) =>
+    thingsThatSay(note, scene).some(({ key }) => sheet.areas.has(key) && !unsaid.has(key) && !sheet.counted.has(key));
+  const notes = scene.notes.filter((note) => !isSaid(note));
+  const below = rowsBelow({ ...scene, notes }, pen, sheet, x, room.height - block.height);
   return [...sheet.paint(room.theme), ...below.map((row) => paintPhrase(row, room.theme))];
 }
 
-/** In a single row, a cause or a repair comes before the things. */
-function inRows(
-  scene: ByOwnerScene,
-  things: readonly Thing[],
-  caption: Phrase,
-  { height, width }: SceneRoom,
-): Phrase[] {
-  if (height > 1) {
-    const owed = Math.min(height - 1, rowsForMoments(scene, width));
-    const rows = groupsInRows(scene.groups, scene, { width, height: height - owed });
-    const notes = noteRows(scene, { width, height: height - rows.length, things });
-    const shown = [...rows, ...notes, ...(isEmpty(caption) ? [] : [caption])].slice(0, height);
-    const calls = callsInRows(scene, width);
-    const fits = shown.length + calls.length <= height && calls.every((row) => widthOf(row) <= width);
-    return fits ? [...shown, ...calls] : shown;
+/** Takes the first form that fits, from the one that the room holds, and leaves that one in the room. */
+function layoutOf(scene: ByOwnerScene, room: SceneRoom): { readonly block: Block; readonly pen: Pen } {
+  const { held = { form: 0 }, isLarge = false, width } = room;
+  const height = Math.max(1, room.height - Math.max(1, rowsForMoments(scene, width)));
+  const common = { scene, outline: outlineOf(scene), width, isLarge, tileHeight: room.height >= tallFrom ? 5 : 3 };
+  const penFor = (form: Form): Pen => ({
+    ...common,
+    form,
+    level: levelOf(form, scene),
+    wires: [],
+    statuses: [],
+  });
+  for (const form of formsFor(isLarge).slice(held.form)) {
+    const pen = penFor(form);
+    const block = packed(pen, height);
+    if (block) return { block, pen };
+    held.form++;
   }
-  const moments = scene.notes.filter(isMoment).map((note) => ({ ...note, was: undefined }));
-  const first = notesInRow({ ...scene, notes: moments }, width, things);
-  const leftAfter = (phrase: Phrase) => width - (isEmpty(phrase) ? 0 : widthOf(phrase) + wideGap.text.length);
-  const [picture = []] = groupsInRows(scene.groups, scene, { width: leftAfter(first), height });
-  const both = separated([picture, first], wideGap);
-  const others = { ...scene, notes: scene.notes.filter((note) => !isMoment(note)) };
-  const last = firstThatFits(
-    [notesInRow(others, leftAfter(both), things), caption].filter((each) => !isEmpty(each)),
-    leftAfter(both),
-  );
-  const row = separated([both, last], wideGap);
-  return isEmpty(row) ? [] : [row];
+  const pen = penFor(tableForm);
+  return { block: tableOf(pen, height), pen };
+}
+
+/** Groups stand side by side as far as they fit, and then further down. */
+function packed(pen: Pen, height: number): Block | undefined {
+  const rows: Block[] = [];
+  let last: Block[] = [];
+  for (const group of pen.scene.groups) {
+    const block = groupBlock(group, pen, height);
+    if (!block || block.width > pen.width) return undefined;
+    const isBeside = last.length > 0 && beside([...last, block], groupGap).width <= pen.width;
+    last = isBeside ? [...last, block] : [block];
+    rows[rows.length - Number(isBeside)] = beside(last, groupGap);
+    if (stacked(rows).height > height) return undefined;
+  }
+  return stacked(rows);
+}
+
+/** The name of the sole workload and what a selector has found come first. In a single row, they give way to a cause or a repair. */
+function rowsBelow(scene: ByOwnerScene, pen: Pen, sheet: Sheet, x: number, height: number): Phrase[] {
+  const { soleOwner } = pen.outline;
+  const captions = [
+    soleOwner && hasParts(soleOwner, pen) ? captionOf(soleOwner, pen) : [],
+    [span(scene.attention.caption, 'accent')],
+  ];
+  const start = asManyAsFit(captions, pen.width - x);
+  const first = [span(' '.repeat(x)), ...start];
+  // A cause or a repair stands below the thing that has its mark. Other notes name their things.
+  const marked = scene.notes.filter(isMoment).map(({ at }) => at);
+  const columnOf = (key: string) => (marked.includes(key) ? sheet.areas.get(key)?.x : undefined);
+  const things = thingsOf(scene);
+  const notesIn = (rows: number) => noteRows(scene, { width: pen.width, height: rows, things, columnOf, left: x });
+  if (isEmpty(start)) return notesIn(height);
+  const owed = rowsForMoments(scene, pen.width);
+  if (height > Math.max(1, owed)) return [first, ...notesIn(height - 1)];
+  const rest = pen.width - widthOf(first) - wideGap.text.length;
+  if (owed > 0 && rowsForMoments(scene, rest) !== 1) return notesIn(height);
+  return [separated([first, ...noteRows(scene, { width: rest, height: 1, things })], wideGap)];
 }

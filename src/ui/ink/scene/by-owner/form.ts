@@ -1,116 +1,101 @@
-/** The ways to lay out a scene by owner, from the most handsome to the most compact. */
-
-import { forkOf } from '../../../pictures/scene/by-owner/fork.ts';
-import { allPodsOf } from '../../../pictures/scene/by-owner/members.ts';
-import type { ByOwnerScene, Tier } from '../../../pictures/scene/cluster-scene.ts';
-
-import type { Outline } from './outline.ts';
+/** The few forms of a scene by owner. A painter takes the first one that fits its room, and a table if none does. */
+import type { DetailKind } from '../../../pictures/facts/thing.ts';
+import type { ByOwnerScene } from '../../../pictures/scene/cluster-scene.ts';
+import type { Level } from '../../../pictures/scene/levels.ts';
 
 export interface Form {
   /**
-   * How named pods stand in their box. Side by side: as solid `tiles`, framed `cards`, `columns` with their details below, or in a `line` without a row for their state.
-   * A `grid` has two such lines. In `rows`, each pod has its details beside it.
+   * Pods stand side by side in `columns`, each in one of the `rows`, or as solid `tiles`.
+   * With `byWires`, they have rows where all their wires come from the side, and else columns.
    */
-  readonly pods: 'cards' | 'columns' | 'grid' | 'line' | 'rows' | 'tiles';
-  /** A Deployment is a `frame` around its ReplicaSets, a `bracket` below them, or one box with all their pods. */
-  readonly nest: 'bracket' | 'frame' | 'merged';
-  /** The visitor and the entrance stand in the row of the first Service, or to the left of the first tier: in a `column` each, or in one `stack`. */
-  readonly lead: 'card' | 'column' | 'inline' | 'stack';
-  /** Sources and chains stand beside the pods as `cards` or as narrower `stacks`, or `below` them. */
-  readonly sides: 'below' | 'cards' | 'stacks';
-  /** Wires fan out in a row of their own, and a wall is closed above. */
+  readonly pods: 'byWires' | 'columns' | 'rows' | 'tiles';
+  /** A box asks for no more seats. It counts the pods that find none. */
+  readonly mostSeats: number;
+  /** A Deployment asks for one more seat than it wants pods, because a rollout starts a pod before it ends one. */
+  readonly hasSpareSeat: boolean;
+  /** The kinds of detail: `all`, those of the subject and the `outer` ones, those of the `subject`, only its `first`, or `none`. */
+  readonly details: 'all' | 'first' | 'none' | 'outer' | 'subject';
+  /** Of one thing and one kind of detail. */
+  readonly mostOfKind: number;
+  /** A pod with details has one more row for its status, which otherwise stands beside its name. */
+  readonly hasStatusRow: boolean;
+  /** Wires fan out in a row of their own, and a wall is closed below. */
   readonly hasBus: boolean;
-  /** A namespace or a release is a frame, and not a heading. */
-  readonly hasFrames: boolean;
   /** A wire may pass above other tiers. Otherwise its caller names it in words. */
   readonly hasLanes: boolean;
-  /** The tiers of a group may continue further down. */
-  readonly wraps: boolean;
-  /** Deleted pods are counted, unless a wire still leads to them. */
-  readonly countsGone: boolean;
+  /** The visitors stand in the row of the first Service, or in a stack to its left. In a `low` stack, each has one row. */
+  readonly lead: 'inline' | 'low' | 'stack';
+  /** Sources and chains stand beside the pods as `cards` or as narrower `stacks`, or `below` them. */
+  readonly sides: 'below' | 'cards' | 'stacks';
+  /** A namespace or a release is a frame, and not a heading. */
+  readonly hasFrames: boolean;
   /** Kinds are left out. */
   readonly isBrief: boolean;
-  /** An empty row stands between two shelves. */
-  readonly isAiry: boolean;
-  /** A Deployment is wide enough for a rollout, so that the layout stays when one begins. */
-  readonly hasSpare: boolean;
 }
 
-const best: Form = {
-  pods: 'columns',
-  nest: 'bracket',
+const generous: Form = {
+  pods: 'byWires',
+  mostSeats: 12,
+  hasSpareSeat: true,
+  details: 'all',
+  mostOfKind: 6,
+  hasStatusRow: true,
+  hasBus: true,
+  hasLanes: true,
   lead: 'inline',
   sides: 'cards',
-  hasBus: true,
   hasFrames: true,
-  hasLanes: true,
-  wraps: false,
-  countsGone: false,
   isBrief: false,
-  isAiry: false,
-  hasSpare: false,
 };
+const usual: Form = { ...generous, details: 'subject', mostSeats: 4 };
+const flat: Form = { ...usual, hasBus: false, hasSpareSeat: false, lead: 'stack' };
+const low: Form = { ...flat, hasStatusRow: false, sides: 'stacks', mostOfKind: 3 };
+const brief: Form = { ...low, pods: 'columns', mostSeats: 3, isBrief: true, mostOfKind: 2 };
+const bare: Form = { ...brief, sides: 'below', hasFrames: false, hasLanes: false, details: 'none' };
 
-/** A way to save room, and how much the picture loses by it. */
-type Saving = readonly [change: Partial<Form>, loss: number];
+/** The most generous first. */
+const forms: readonly Form[] = [
+  generous,
+  { ...generous, details: 'outer' },
+  usual,
+  { ...usual, lead: 'stack' },
+  { ...usual, hasBus: false },
+  flat,
+  { ...usual, hasStatusRow: false },
+  { ...usual, hasStatusRow: false, hasBus: false },
+  low,
+  { ...low, lead: 'low', details: 'first' },
+  brief,
+  { ...brief, pods: 'rows' },
+  { ...bare, details: 'subject' },
+  bare,
+  { ...bare, pods: 'rows' },
+];
 
-/** @returns the forms that differ for this scene, the best first. @param hasNames  its pods are drawn with their names */
-export function formsOf(scene: ByOwnerScene, outline: Outline, hasNames: boolean): Form[] {
-  let forms: Saving[] = [[{}, 0]];
-  for (const savings of savingsOf(scene, outline, hasNames))
-    forms = forms.flatMap(([form, lost]) => [
-      [form, lost] as const,
-      ...savings.map(([change, loss]): Saving => [{ ...form, ...change }, lost + loss]),
-    ]);
-  return forms.toSorted((a, b) => a[1] - b[1]).map(([form]) => ({ ...best, ...form }));
+/** The table has no boxes and no details. */
+export const tableForm = bare;
+
+/** Large print has solid pods, and no detail that is not the subject. */
+const largeForms: readonly Form[] = [
+  { ...usual, pods: 'tiles', mostSeats: 8 },
+  { ...usual, pods: 'tiles', lead: 'stack' },
+  ...forms.filter(({ details }) => details !== 'all' && details !== 'outer'),
+];
+
+export function formsFor(isLarge: boolean): readonly Form[] {
+  return isLarge ? largeForms : forms;
 }
 
-/** @returns for each choice that the scene has, its alternatives to the best */
-function savingsOf(
-  { groups, links }: ByOwnerScene,
-  { called, hasPodUses, nested }: Outline,
-  hasNames: boolean,
-): Saving[][] {
-  const tiers = groups.flatMap((group) => group.tiers);
-  const some = (has: (tier: Tier) => boolean) => tiers.some(has);
-  const hasTraffic = called.size > 0 || some(({ services }) => services.length > 0);
-  const hasSides = some(({ chains, sources }) => chains.length + sources.length > 0);
-  const hasOwnClaims = some((tier) => tier.hasOwnClaims === true);
-  const isRolling = some(({ owners }) => owners.some((owner) => owner.owners.length > 1));
-  const hasPath = groups.some((group) => group.tiers.length > 1);
-  // In a row, the ways of a fork would seem to follow each other.
-  const hasFork = groups.some(({ entrance }) => forkOf(entrance, links));
-  const when = (isUseful: boolean, ...savings: Saving[]) => (isUseful ? savings : []);
-  return [
-    // A wire from the side reaches a single pod only in its own row.
-    when(
-      hasNames,
-      [{ pods: 'rows' }, hasOwnClaims ? -12 : hasPodUses && !hasTraffic ? -1 : 5],
-      [{ pods: 'line' }, 6],
-      [{ pods: 'grid' }, 9],
-    ),
-    when(nested.size > 0, [{ nest: 'merged' }, isRolling ? 12 : 4]),
-    when(
-      groups.some(({ entrance, visitors }) => entrance.length + visitors.length > 0),
-      [{ lead: 'column' }, hasPath ? -4 : 1],
-      ...when(
-        groups.some(({ entrance, visitors }) => entrance.length > 0 && entrance.length + visitors.length > 1),
-        [{ lead: 'stack' }, hasFork ? -40 : hasPath ? -2 : 2],
-      ),
-    ),
-    when(hasSides, [{ sides: 'stacks' }, 2], [{ sides: 'below' }, hasOwnClaims ? 24 : 8]),
-    when(hasTraffic || some(({ wall }) => wall !== undefined), [{ hasBus: false }, 3]),
-    when(
-      groups.some(({ frame }) => frame),
-      // Frames that stand side by side are the subject, and so is one that is called from outside.
-      [{ hasFrames: false }, groups.filter(({ frame }) => frame).length === 2 || groups[0]?.hasGuests ? 24 : 8],
-    ),
-    when(hasPath, [{ hasLanes: false }, 7]),
-    when(hasPath, [{ wraps: true }, 20]),
-    when(hasNames && tiers.flatMap((tier) => allPodsOf(tier).listed).some(({ lifecycle }) => lifecycle === 'gone'), [
-      { countsGone: true },
-      4,
-    ]),
-    [[{ isBrief: true }, 10]],
-  ];
+/** These are mostly about other things than pods, so they cost few rows. */
+const outerKinds: readonly DetailKind[] = ['load', 'remark', 'rule', 'selector', 'value'];
+
+export function levelOf({ details, mostOfKind }: Form, { askedDetails, furtherDetails }: ByOwnerScene): Level {
+  const kinds = {
+    all: [...askedDetails, ...furtherDetails],
+    outer: [...askedDetails, ...furtherDetails.filter((kind) => outerKinds.includes(kind))],
+    subject: askedDetails,
+    first: askedDetails.slice(0, 1),
+    none: [],
+  }[details];
+  return { pods: 'names', details: kinds, mostOfKind, isSpare: kinds.length > askedDetails.length };
 }

@@ -1,14 +1,13 @@
-/** The words in the lower edge of an owner's box: `Deployment menu · 2/3 ─── wants [−] 3 [+]`, or `ReplicaSet menu:2.0 · 1 → 2`. */
+/** The words in the lower edge of an owner's box: `Deployment menu · 2/3`, or `ReplicaSet menu:2.0 · 1 → 2`. */
 
 import { type DetailKind, isTrouble, type Owner } from '../../../pictures/facts/thing.ts';
 import { allPodsOf } from '../../../pictures/scene/by-owner/members.ts';
 import type { Style } from '../../theme.ts';
-import { type Block, keyed, widthInEdge, writeInEdge } from '../parts/block.ts';
-import { controlsOn } from '../parts/controls.ts';
+import { type Block, keyed, widestOf, widthInEdge, writeInEdge } from '../parts/block.ts';
 import { detailRows } from '../parts/details.ts';
 import { markOf, nameOf, stateOf, stateStyles, styleOfRevision } from '../parts/look.ts';
 import { asManyAsFit, dot, firstThatFits, type Phrase, separated, span } from '../parts/phrase.ts';
-import { kindOf } from '../parts/things.ts';
+import { kindOf, titleOf } from '../parts/things.ts';
 import { partWordsIn } from '../parts/words.ts';
 import type { Pen } from './pen.ts';
 
@@ -20,26 +19,37 @@ export function labelled(block: Block, owner: Owner, pen: Pen, isPart = false): 
   const { form, level, scene } = pen;
   const hue = isPart ? styleOfRevision(owner.revision) : undefined;
   const names = namesOf(owner, pen, isPart, hue);
-  const saysWants = !form.isBrief && owner.wanted !== undefined;
-  const tail = controlsOn(owner, pen, saysWants ? [span(partWordsIn[scene.language].wants, 'dim')] : []);
   const asked = isPart || form.isBrief ? [] : level.details.filter((kind) => scene.askedDetails.includes(kind));
-  const least = separated([names.at(-1) ?? [], detailsOf(owner, pen, asked)[0] ?? []], dot);
+  const [detail = []] = detailsOf(owner, pen, asked);
+  const unmarked = namesOf(owner, { ...pen, scene: { ...scene, notes: [] } }, isPart, hue);
+  const least = separated([unmarked.at(-1) ?? [], detail], dot);
   return keyed(owner.key, {
-    width: Math.max(block.width, widthInEdge(least, tail)),
+    width: Math.max(block.width, widthInEdge(least)),
+    widest: Math.max(widestOf(block), widthInEdge(separated([unmarked[0] ?? [], detail], dot))),
     height: block.height,
     draw(sheet, area) {
       block.draw(sheet, area);
-      const room = area.width - widthInEdge([], tail) - 2;
+      const room = area.width - 4;
       const details = detailsOf(owner, pen, [...scene.askedDetails, ...scene.furtherDetails], hue);
-      const name = firstThatFits(names, room);
+      const name = firstThatFits([...names, ...unmarked], room);
       const label = asManyAsFit([name, ...details], room, dot);
-      writeInEdge(sheet, { ...area, y: area.y + area.height - 1 }, label, tail);
+      writeInEdge(sheet, { ...area, y: area.y + area.height - 1 }, label);
     },
   });
 }
 
+/** `Deployment menu wants 3`, below the boxes of its ReplicaSets or Jobs. */
+export function captionOf(owner: Owner, pen: Pen): Phrase {
+  const { scene } = pen;
+  const wants = owner.wanted === undefined ? [] : [span(`${partWordsIn[scene.language].wants} ${owner.wanted}`)];
+  const title = separated([titleOf(owner, pen), markOf(owner, scene), wants]);
+  const state = owner.wanted === undefined ? stateOf(owner) : [];
+  const remarks = detailsOf(owner, pen, ['remark', ...scene.askedDetails.filter((kind) => kind !== 'remark')]);
+  return asManyAsFit([title, state, ...remarks], pen.width, dot);
+}
+
 /** @returns the longest first */
-function namesOf(owner: Owner, { form, level, scene }: Pen, isPart: boolean, hue: Style | undefined): Phrase[] {
+function namesOf(owner: Owner, { form, scene }: Pen, isPart: boolean, hue: Style | undefined): Phrase[] {
   const text = isPart && owner.revision ? owner.revision.image || owner.revision.name : owner.name;
   const name = separated([nameOf(owner, scene, { hue, text, isFramed: true }), markOf(owner, scene)]);
   // The pods in it have the signs of its state.
@@ -48,7 +58,6 @@ function namesOf(owner: Owner, { form, level, scene }: Pen, isPart: boolean, hue
   return [
     separated([separated([[span(kindOf(owner), hue ?? 'dim')], name]), word], dot),
     ...(isPart || form.isBrief ? [separated([name, word])] : []),
-    ...(form.isBrief && level.pods !== 'names' ? [name] : []),
   ];
 }
 

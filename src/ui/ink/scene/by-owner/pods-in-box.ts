@@ -1,155 +1,170 @@
-/** The pods of one box, in the form's manner. */
-
+/** The pods of one box. A box has equal seats, whose number and size depend on no status and on nothing that a command has only read. */
 import { isFault, isTrouble, type Pod, type Pods } from '../../../pictures/facts/thing.ts';
-import { emphasisOf } from '../../../pictures/scene/emphasis.ts';
-import { type Block, beside, keyed, largest, lines, stacked } from '../parts/block.ts';
-import { controlsOn } from '../parts/controls.ts';
-import { detailRows } from '../parts/details.ts';
-import { firstThatFits, isEmpty, type Phrase, padded, separated, span, twoSpaces, widthOf } from '../parts/phrase.ts';
-import {
-  countsBeyond,
-  countsOf,
-  orState,
-  type PodForm,
-  podCard,
-  podName,
-  podRows,
-  podSign,
-  podTile,
-  podWord,
-} from '../parts/pods.ts';
+import { podSigns } from '../../../pictures/scene/signs.ts';
+import { type Block, largest, lines } from '../parts/block.ts';
+import { detailRows, hanging } from '../parts/details.ts';
+import { stateStyles } from '../parts/look.ts';
+import { type Phrase, padded, separated, space, span, widthOf } from '../parts/phrase.ts';
+import { countsBeyond, type PodForm, podName, podTile, totalOf } from '../parts/pods.ts';
+import type { Area, Sheet } from '../parts/sheet.ts';
 import { partWordsIn } from '../parts/words.ts';
 import type { Pen } from './pen.ts';
 
-const mostNamed = 12;
-const mostSigns = 12;
 /** Of a detail below a name, and beside it. */
 const widestBelow = 40;
 const widestBeside = 56;
-/** A column grows to this width, so that the usual words of its pod move no neighbour. */
-const widestColumn = 13;
+/** `● …bv8tx` */
+const narrowestName = 8;
+const gap = 2;
+/** A seat grows to this width, which holds `CrashLoopBackOff` below a name. */
+const wideSeat = 20;
+const wideTile = 26;
 /** The cells before a row, for the wire that leads to it. */
 export const trunkWidth = 3;
 
 export interface Seating extends PodForm {
+  readonly manner: 'columns' | 'rows' | 'tiles';
   /** Wires may lead to these pods. */
   readonly isWired: boolean;
-  /** They stand in no box, so each has a frame if there is room for one. */
-  readonly isLoose: boolean;
+  /** The number of pods that the box is made for. */
+  readonly planned: number;
+  /** A seat grows no wider, with the gap after it. */
+  readonly widestSeat?: number | undefined;
 }
 
-/** A pod that a wire can reach on its own is recorded under its key. */
+/** Every pod that has a seat is recorded under its key, and one that is counted under the place of the count. */
 export function podsBlock(pods: Pods, pen: Pen, seating: Seating): Block {
-  const { form, level } = pen;
-  if (level.pods !== 'names') return signsBlock(pods, pen, seating);
-  const named = namedOf(pods, pen);
-  const others = countsOf(countsBeyond(pods, named));
-  const rest = isEmpty(others) ? [] : [lines([separated([[span(named.length > 0 ? '+' : '', 'dim')], others])])];
-  const isCard = seating.isLoose && !seating.isWired && pods.total === 1 && !form.isBrief;
-  if (form.pods === 'rows' && !isCard) return stacked([...rowsOf(named, pen, seating), ...rest]);
-  const cells = named.map((pod) => cellOf(pod, pen, seating));
-  if (form.pods !== 'grid')
-    return beside([...named.map((pod, at) => keyed(pod.key, cells[at] ?? lines([]))), ...rest], 2);
-  const width = largest(cells.map((cell) => cell.width));
-  const equal = [...cells.map((cell) => ({ ...cell, width, widest: width })), ...rest];
-  const across = Math.ceil(equal.length / 2);
-  return stacked([beside(equal.slice(0, across), 2), beside(equal.slice(across), 2)]);
+  const seats = Math.max(1, Math.min(seating.planned, pen.form.mostSeats));
+  return seating.manner === 'rows' ? inRows(pods, seats, pen, seating) : inColumns(pods, seats, pen, seating);
 }
 
-/** A pod that does not exist yet has no name. Of many pods, those in trouble and those that the last command has touched keep their names. */
-function namedOf({ listed, total }: Pods, { form, outline, scene }: Pen): readonly Pod[] {
-  const isCounted = ({ key, lifecycle }: Pod) => form.countsGone && lifecycle === 'gone' && !outline.called.has(key);
-  const nameable = listed.filter((pod) => pod.name !== '' && !isCounted(pod));
-  if (total <= mostNamed) return nameable;
-  const weight = (pod: Pod) => Number(isTrouble(pod)) * 2 + Number(emphasisOf(pod.key, scene) !== undefined);
-  const kept = nameable.toSorted((a, b) => weight(b) - weight(a)).slice(0, 4);
+/** A pod that does not exist yet has no name. */
+function nameOf(pod: Pod, pen: Pen, seating: Seating): Phrase {
+  return podName(pod.name === '' ? { ...pod, name: partWordsIn[pen.scene.language].missing } : pod, pen, seating);
+}
+
+/** The mark of a cause or a repair stands in the gap, so it is not measured. */
+function nameWidthOf({ listed }: Pods, pen: Pen, seating: Seating): number {
+  const unmarked = { ...pen, scene: { ...pen.scene, notes: [] } };
+  return largest([narrowestName, ...listed.map((pod) => widthOf(nameOf(pod, unmarked, seating)))]);
+}
+
+function inColumns(pods: Pods, seats: number, pen: Pen, seating: Seating): Block {
+  const isTile = seating.manner === 'tiles';
+  const detailsOf = (pod: Pod, brush = pen) => detailRows(pod, brush, widestBelow).map(hanging);
+  // A selector may bring any label into view.
+  const unlimited = { ...pen, level: { ...pen.level, mostOfKind: Number.POSITIVE_INFINITY } };
+  const details = pods.listed.map((pod) => detailsOf(pod));
+  const widths = [...details, ...pods.listed.map((pod) => detailsOf(pod, unlimited))].flat().map(widthOf);
+  const least = largest([nameWidthOf(pods, pen, seating) + (isTile ? 4 : 0), ...widths]) + gap;
+  const widest = Math.max(least, seating.widestSeat ?? (isTile ? wideTile : wideSeat));
+  const headHeight = isTile ? pen.tileHeight : 1;
+  const height = headHeight + largest(details.map(({ length }) => length)) + Number(pen.form.hasStatusRow);
+  return {
+    width: seats * least - gap,
+    widest: Math.max(seats, seating.planned, presentIn(pods)) * widest - gap,
+    height,
+    draw(sheet, area) {
+      const room = area.width + gap;
+      const pitch = Math.max(least, Math.min(widest, Math.floor(room / Math.max(seating.planned, presentIn(pods)))));
+      const seatAt = (index: number): Area => ({ ...area, x: area.x + index * pitch, width: pitch - gap });
+      const count = Math.floor(room / pitch);
+      const seated = seatedOf(pods, count, pen);
+      for (const [index, pod] of seated.entries()) {
+        const seat = seatAt(index);
+        const below = detailsOf(pod);
+        const name = nameOf(pod, pen, seating);
+        if (isTile) podTile(pod, pen, seating, headHeight).draw(sheet, { ...seat, height: headHeight });
+        else sheet.phrase(seat.x, seat.y, name);
+        for (const [down, row] of below.entries()) {
+          const left = isTile ? Math.max(0, Math.floor((seat.width - widthOf(row) - 2) / 2)) : 0;
+          sheet.phrase(seat.x + left, seat.y + headHeight + down, row);
+        }
+        sheet.areas.set(pod.key, seat);
+        const down = headHeight + below.length;
+        const [indent, y] = down < area.height ? [isTile ? 0 : 2, seat.y + down] : [widthOf(name) + 1, seat.y];
+        pen.statuses.push({ pod, x: seat.x + indent, y, width: seat.width + 1 - indent, isCentred: isTile });
+      }
+      drawCount(sheet, pods, seated, seated.length < count ? seatAt(seated.length) : edgeAbove(area), pen);
+    },
+  };
+}
+
+function inRows(pods: Pods, seats: number, pen: Pen, seating: Seating): Block {
+  const nameWidth = nameWidthOf(pods, pen, seating);
+  const indent = seating.isWired ? trunkWidth : 0;
+  const detailsOf = (pod: Pod) => separated(detailRows(pod, pen, widestBeside).map(hanging));
+  const detailWidth = largest(pods.listed.map((pod) => widthOf(detailsOf(pod))));
+  const width = indent + nameWidth + (detailWidth > 0 ? detailWidth + 1 : 0);
+  return {
+    width,
+    widest: width + wideTile + gap,
+    height: seats,
+    draw(sheet, area) {
+      const seatAt = (index: number) => ({
+        x: area.x + indent,
+        y: area.y + index,
+        width: area.width - indent,
+        height: 1,
+      });
+      const count = area.height;
+      const seated = seatedOf(pods, count, pen);
+      for (const [index, pod] of seated.entries()) {
+        const seat = seatAt(index);
+        const [name, details] = [nameOf(pod, pen, seating), detailsOf(pod)];
+        const row = details.length > 0 ? [...padded(name, nameWidth), space, ...details] : name;
+        sheet.phrase(seat.x, seat.y, row);
+        sheet.areas.set(pod.key, seat);
+        const taken = Math.max(nameWidth + 1, widthOf(row)) + gap;
+        const below = index + 1 < area.height ? { x: seat.x + 2, y: seat.y + 1 } : undefined;
+        pen.statuses.push({ pod, x: seat.x + taken, y: seat.y, width: seat.width - taken, below });
+      }
+      drawCount(sheet, pods, seated, seated.length < count ? seatAt(seated.length) : edgeAbove(area), pen);
+    },
+  };
+}
+
+/** A deleted pod only leaves a trace, unless it is in trouble or a wire still leads to it. */
+function isTrace(pod: Pod, { outline }: Pen): boolean {
+  return pod.lifecycle === 'gone' && !isTrouble(pod) && !outline.called.has(pod.key);
+}
+
+function presentIn({ counts }: Pods): number {
+  return totalOf(counts.filter(({ lifecycle }) => lifecycle !== 'gone'));
+}
+
+/** Faults get their seats first, and pods that leave or have left get theirs last. The count of the others takes a seat. */
+function seatedOf(pods: Pods, seats: number, pen: Pen): readonly Pod[] {
+  const { listed } = pods;
+  const rankOf = (pod: Pod) => (isFault(pod) ? 0 : isTrace(pod, pen) ? 3 : pod.lifecycle === 'leaving' ? 2 : 1);
+  const ranked = listed.toSorted((a, b) => rankOf(a) - rankOf(b));
+  const hasCount = uncountedOf(pods, ranked.slice(0, seats)).length > 0;
+  const kept = ranked.slice(0, hasCount && seats > 1 ? seats - 1 : seats);
   return listed.filter((pod) => kept.includes(pod));
 }
 
-function signsBlock({ counts, listed, total }: Pods, pen: Pen, seating: Seating): Block {
-  if (pen.level.pods === 'counts') return lines([countsOf(counts)]);
-  const isCounted = total > Math.min(mostSigns, listed.length);
-  const signs = isCounted
-    ? [lines([countsOf(counts)])]
-    : listed.map((pod) => keyed(pod.key, lines([podSign(pod, pen, seating)])));
-  const troubled = listed.find(isFault);
-  return beside([...signs, lines(troubled ? [podWord(troubled)] : [])]);
+function uncountedOf(pods: Pods, seated: readonly Pod[]) {
+  return countsBeyond(pods, seated).filter(({ lifecycle }) => lifecycle !== 'gone');
 }
 
-function nameWithControls(pod: Pod, pen: Pen, seating: Seating): Phrase {
-  return separated([podName(pod, pen, seating), pen.form.isBrief ? [] : controlsOn(pod, pen)]);
+/** The count of a box with a single seat stands in its upper edge. */
+function edgeAbove({ width, x, y }: Area): Area {
+  return { x: x + width - narrowestName, y: y - 1, width: narrowestName, height: 1 };
 }
 
-function cellOf(pod: Pod, pen: Pen, seating: Seating): Block {
-  const { pods } = pen.form;
-  if (pods === 'cards' || ((pods === 'columns' || pods === 'rows') && seating.isLoose)) {
-    const card = podCard(pod, pen, { ...seating, widest: widestBelow, isNeverEmpty: true });
-    // The upper edge keeps room for a wire's head.
-    const width = Math.max(card.width, widthOf(nameWithControls(pod, pen, seating)) + 7);
-    return { ...card, width, widest: Math.max(width, seating.isLoose ? 30 : 22) };
+/** `+3 more`, and the signs of these pods if they all fit. */
+function drawCount(sheet: Sheet, pods: Pods, seated: readonly Pod[], seat: Area, { scene }: Pen): void {
+  const counts = uncountedOf(pods, seated);
+  const total = totalOf(counts);
+  const more = [span(partWordsIn[scene.language].more(total), 'dim')];
+  if (total === 0) return;
+  const room = seat.height > 1 ? seat.width : seat.width - widthOf(more) - 1;
+  const signs = (total > room ? [] : counts).map(({ count, health, lifecycle }) =>
+    span(podSigns[lifecycle].repeat(count), stateStyles[health]),
+  );
+  lines(seat.height > 1 && signs.length > 0 ? [signs, more] : [separated([signs, more])]).draw(sheet, seat);
+  for (const { key } of pods.listed.filter((pod) => !seated.includes(pod) && pod.lifecycle !== 'gone')) {
+    sheet.areas.set(key, seat);
+    sheet.counted.add(key);
   }
-  if (pods === 'tiles') {
-    const rows = podRows(isPassing(pod) ? { ...pod, word: shortWordOf(pod, pen) } : pod, pen, widestBelow);
-    const below = (rows.length > 0 ? rows : [[]]).map((row) => centred(lines([row])));
-    return { ...stacked([podTile(pod, pen, seating, pen.tileHeight), ...below]), widest: 24 };
-  }
-  const name = nameWithControls(pod, pen, seating);
-  if (pods === 'columns') return columnOf(pod, name, pen);
-  const details = detailRows(pod, pen, widestBelow).map(indented);
-  const word = isPassing(pod) && pen.form.isBrief ? [] : podWord(pod);
-  return { ...lines([separated([name, word]), ...details]), widest: widestColumn };
-}
-
-/** A state that ends by itself, as in a rollout. Its sign is enough, so its word never decides a layout. */
-function isPassing(pod: Pod): boolean {
-  return !isFault(pod) && pod.word !== '' && ['starting', 'leaving', 'gone'].includes(pod.lifecycle);
-}
-
-function shortWordOf({ lifecycle, word }: Pod, { scene }: Pen): string {
-  return partWordsIn[scene.language].shortStates[lifecycle] ?? word;
-}
-
-function columnOf(pod: Pod, name: Phrase, pen: Pen): Block {
-  const rows = orState(pod, podRows(pod, pen, widestBelow)).map(indented);
-  const whole = lines([name, ...rows]);
-  if (!isPassing(pod)) return { ...whole, widest: widestColumn };
-  const [word = [], ...details] = rows;
-  const shortWord = indented(podWord({ ...pod, word: shortWordOf(pod, pen) }));
-  return {
-    ...lines([name, [], ...details]),
-    widest: Math.max(whole.width, widestColumn),
-    draw: (sheet, area) => lines([name, firstThatFits([word, shortWord], area.width), ...details]).draw(sheet, area),
-  };
-}
-
-function centred(block: Block): Block {
-  return {
-    ...block,
-    draw: (sheet, area) => block.draw(sheet, { ...area, x: area.x + Math.floor((area.width - block.width) / 2) }),
-  };
-}
-
-/** Words begin below the name, and a sign stands below the pod's sign. */
-function indented(row: Phrase): Phrase {
-  return row[0]?.text.length === 1 && row[1]?.text === ' ' ? row : [twoSpaces, ...row];
-}
-
-function rowsOf(pods: readonly Pod[], pen: Pen, seating: Seating): Block[] {
-  const names = pods.map((pod) => nameWithControls(pod, pen, seating));
-  const nameWidth = largest(names.map(widthOf));
-  const indent = seating.isWired ? trunkWidth : 0;
-  const { isBrief } = pen.form;
-  const rows = pods.map((pod, index): Block => {
-    const more = separated([...detailRows(pod, pen, widestBeside), isBrief ? [] : podWord(pod)], twoSpaces);
-    const name = names[index] ?? [];
-    const row = keyed(pod.key, lines([isEmpty(more) ? name : [...padded(name, nameWidth), twoSpaces, ...more]]));
-    return {
-      width: row.width + indent,
-      height: 1,
-      draw: (sheet, area) => row.draw(sheet, { ...area, x: area.x + indent, width: area.width - indent }),
-    };
-  });
-  // In a narrow box, the word of a trouble stands once below all pods.
-  const troubled = isBrief ? (pods.find(isFault) ?? pods.find(isTrouble)) : undefined;
-  return troubled ? [...rows, lines([podWord(troubled)])] : rows;
 }

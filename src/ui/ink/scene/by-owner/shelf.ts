@@ -1,9 +1,11 @@
 /** Stations side by side, with the wires between them. A call that gets no wire is named below its caller. */
+
 import type { Link } from '../../../pictures/facts/thing.ts';
 import { shortened } from '../../../words/shortened.ts';
 import { type Block, largest, lines, stacked, total, widestOf, widthsIn } from '../parts/block.ts';
 import { flowed, type Phrase, separated, span } from '../parts/phrase.ts';
 import type { Area, Sheet } from '../parts/sheet.ts';
+import { partWordsIn } from '../parts/words.ts';
 import type { Pen } from './pen.ts';
 import type { Station } from './station.ts';
 import { arrowOf, linksBetween } from './wires.ts';
@@ -19,36 +21,31 @@ interface Call {
   readonly hasLane: boolean;
 }
 
-export function gapOf({ form }: Pen): number {
-  return form.isBrief ? 4 : 5;
-}
+/** ` ─▸ ` */
+export const stationGap = 4;
 
-/**
- * @param inlineCount  so many stations at the start stand in the first row of the next one
- * @param hasCard      a visitor's card reaches one row above the others
- */
-export function shelfOf(stations: readonly Station[], pen: Pen, inlineCount: number, hasCard: boolean): Block {
+/** @param inlineCount  so many stations at the start stand in the first row of the next one */
+export function shelfOf(stations: readonly Station[], pen: Pen, inlineCount: number): Block {
   const { calls, lanes, unwired } = callsOf(stations, pen);
   const blocks = stations.map(({ block }, index) =>
     stacked([block, lines(calleeRows(unwired[index] ?? [], block.width, pen))]),
   );
   const [inline, placed] = [blocks.slice(0, inlineCount), blocks.slice(inlineCount)];
-  const gap = calls.length > 0 || inlineCount > 0 ? gapOf(pen) : 3;
-  const top = Math.max(lanes.length, Number(hasCard));
+  const top = lanes.length;
   // A row of words would cover the tier below.
   const isCovering = inline.some((_, index) => unwired[index]?.length);
   return {
-    width: isCovering ? Number.POSITIVE_INFINITY : total(widthsIn(placed, 0), gap),
-    widest: total(placed.map(widestOf), gap),
+    width: isCovering ? Number.POSITIVE_INFINITY : total(widthsIn(placed, 0), stationGap),
+    widest: total(placed.map(widestOf), stationGap),
     height: top + largest(blocks.map(({ height }) => height)),
     draw(sheet, area) {
       const row = { ...area, y: area.y + top };
-      const areas = [...areasIn({ ...row, width: 0 }, inline, gap), ...areasIn(row, placed, gap)];
+      const areas = [...areasIn({ ...row, width: 0 }, inline), ...areasIn(row, placed)];
       for (const [index, block] of blocks.entries()) block.draw(sheet, areas[index] ?? area);
       // The tier below the inline stations is entered after them.
       const leftOf = (index: number) => {
         const before = index === inlineCount ? areas[index - 1] : undefined;
-        return before ? before.x + before.width + gap : (areas[index]?.x ?? 0);
+        return before ? before.x + before.width + stationGap : (areas[index]?.x ?? 0);
       };
       for (const call of calls) {
         const lane = call.hasLane ? area.y + top - 1 - lanes.indexOf(call.from) : undefined;
@@ -58,9 +55,9 @@ export function shelfOf(stations: readonly Station[], pen: Pen, inlineCount: num
   };
 }
 
-function areasIn({ width, x, y }: Area, blocks: readonly Block[], gap: number): Area[] {
-  const widths = widthsIn(blocks, width - gap * (blocks.length - 1));
-  const leftOf = (index: number) => x + total([...widths.slice(0, index), 0], gap);
+function areasIn({ width, x, y }: Area, blocks: readonly Block[]): Area[] {
+  const widths = widthsIn(blocks, width - stationGap * (blocks.length - 1));
+  const leftOf = (index: number) => x + total([...widths.slice(0, index), 0], stationGap);
   return blocks.map(({ height }, index) => ({ x: leftOf(index), y, width: widths[index] ?? 0, height }));
 }
 
@@ -108,10 +105,8 @@ function calleeRows(links: readonly Link[], width: number, pen: Pen): Phrase[] {
   const callees = calleesOf(links, pen);
   const rows = flowed(callees, width);
   if (rows.length <= mostCalleeRows) return rows;
-  const more = [span(`+${callees.length - mostCalleeRows}`, 'dim')];
-  return callees
-    .slice(0, mostCalleeRows)
-    .map((callee, index) => separated([callee, index === mostCalleeRows - 1 ? more : []]));
+  const more = [span(partWordsIn[pen.scene.language].more(callees.length - mostCalleeRows), 'dim')];
+  return [...callees.slice(0, mostCalleeRows), more];
 }
 
 interface Way {

@@ -5,22 +5,23 @@ import { allPodsOf } from '../../../pictures/scene/by-owner/members.ts';
 import type { Tier } from '../../../pictures/scene/cluster-scene.ts';
 import type { Point } from '../../canvas.ts';
 import { type Block, keyed, largest, lines, stacked, total } from '../parts/block.ts';
-import { detailRows } from '../parts/details.ts';
+import { detailRows, hanging } from '../parts/details.ts';
 import { type Brush, stateOf } from '../parts/look.ts';
-import { isEmpty, type Phrase, separated, span, twoSpaces, widthOf } from '../parts/phrase.ts';
+import { flowed, isEmpty, type Phrase, separated, span, widthOf } from '../parts/phrase.ts';
 import type { Area, Sheet } from '../parts/sheet.ts';
 import { cardOf, isRound, kindOf, pillOf, type ThingForm } from '../parts/things.ts';
+import { mannerOf } from './core.ts';
 import { keysOfCore } from './members.ts';
-import { once, type Pen } from './pen.ts';
+import type { Pen } from './pen.ts';
 import { arrowOf, linksBetween, type Wire } from './wires.ts';
 
 /** The cells of a wire between two things, with a space at each end. */
 export const sideGap = 5;
 const widestDetail = 34;
 
-/** A setting or a plain box says little without its kind, so it keeps it as long as pods keep their names. */
-function formOf(thing: Thing, { form, level }: Pen): ThingForm {
-  return { isBrief: form.isBrief && (isRound(thing) || thing.shape === 'volume' || level.pods !== 'names') };
+/** A setting or a plain box says little without its kind, so it keeps it. */
+function formOf(thing: Thing, { form }: Pen): ThingForm {
+  return { isBrief: form.isBrief && (isRound(thing) || thing.shape === 'volume') };
 }
 
 /** Its wires run in its second row, and end at the area of its key. */
@@ -37,7 +38,7 @@ function sideOf(thing: Thing, pen: Pen): Block {
     isStack ? [span(kindOf(thing), 'dim')] : [],
     pill,
     ...request,
-    ...details.map((row) => [twoSpaces, ...row]),
+    ...details.map((row) => hanging(row)),
   ]);
   return {
     ...block,
@@ -53,17 +54,13 @@ function requestOf(user: Thing): Phrase {
 }
 
 export function sourcesOf(tier: Tier, pen: Pen): Block {
-  return once(pen, tier, ['sources', pen.form.sides, pen.form.isBrief], () =>
-    stacked(tier.sources.map((source) => sideOf(source, pen))),
-  );
+  return stacked(tier.sources.map((source) => sideOf(source, pen)));
 }
 
 export function chainsOf(tier: Tier, pen: Pen): Block {
-  return once(pen, tier, ['chains', pen.form.sides, pen.form.isBrief], () =>
-    tier.hasOwnClaims
-      ? claimsInRows(tier.chains.flat(), pen)
-      : stacked(tier.chains.map((chain) => chainOf(chain, pen))),
-  );
+  return tier.hasOwnClaims
+    ? claimsInRows(tier.chains.flat(), pen)
+    : stacked(tier.chains.map((chain) => chainOf(chain, pen)));
 }
 
 /** `( PVC data-db-0 ) notes "tea"`, each level with the row of its pod. */
@@ -138,7 +135,9 @@ function join(
 export function wireSides(sheet: Sheet, tier: Tier, core: Area, pen: Pen): void {
   const keys = keysOfCore(tier);
   const seated =
-    pen.form.pods === 'rows' ? allPodsOf(tier).listed.filter(({ key }) => sheet.areas.get(key)?.height === 1) : [];
+    mannerOf(tier, pen) === 'rows'
+      ? allPodsOf(tier).listed.filter(({ key }) => sheet.areas.get(key)?.height === 1)
+      : [];
   const others = keys.filter((key) => !seated.some((pod) => pod.key === key));
   const endsAt = (y: number): End[] => [
     ...seated.map(({ key }): End => [[key], core, sheet.areas.get(key)?.y ?? y]),
@@ -156,40 +155,40 @@ export function wireSides(sheet: Sheet, tier: Tier, core: Area, pen: Pen): void 
   }
 }
 
-/** `◂─ [ ConfigMap today ]` and `─▸ ( PVC orders ) ─▸ [ PV disk ]`, each with its details below it. */
-export function sidesBelow(tier: Tier, pen: Pen): Block {
-  return once(pen, tier, ['below', pen.form.isBrief], () =>
-    stacked(
-      [...tier.sources.map((source) => [source]), ...tier.chains].map((chain) =>
-        chainInRow(chain, keysOfCore(tier), pen),
-      ),
-    ),
-  );
+/** `web ◂─ [ ConfigMap today ]  ─▸ ( PVC orders ) ─▸ [ PV disk ]`. A thing has a detail of the subject where that costs no row. */
+export function sidesBelow(tier: Tier, pen: Pen, width: number): Block {
+  const chains = [...tier.sources.map((source) => [source]), ...tier.chains];
+  const [user] = [...tier.owners, ...tier.pods.listed];
+  const brush = { ...pen, level: { ...pen.level, details: pen.scene.askedDetails, mostOfKind: 1 } };
+  const rowsWith = (detailed: readonly Thing[]) => {
+    const draw = (thing: Thing) =>
+      separated([
+        pillOf(thing, pen, { isBrief: true, hasKind: true }),
+        ...(detailed.includes(thing) ? detailRows(thing, brush, widestDetail).slice(0, 1) : []),
+      ]);
+    const phrases = chains.flatMap((chain) => chainPhrases(chain, keysOfCore(tier), pen, draw));
+    return flowed([user && chains.length > 0 ? [span(user.name, 'dim')] : [], ...phrases], width);
+  };
+  const height = rowsWith([]).length;
+  const detailed: Thing[] = [];
+  for (const thing of chains.flat()) {
+    const rows = rowsWith([...detailed, thing]);
+    if (rows.length === height && rows.every((row) => widthOf(row) <= width)) detailed.push(thing);
+  }
+  return lines(rowsWith(detailed));
 }
 
-function chainInRow(chain: readonly Thing[], start: readonly string[], pen: Pen): Block {
-  const row = chainPhrase(chain, start, pen, (thing) => pillOf(thing, pen, formOf(thing, pen)));
-  const details = chain
-    .flatMap((thing) => detailRows(thing, pen, widestDetail))
-    .map((each) => [span('     '), ...each]);
-  return chain.reduce((block, { key }) => keyed(key, block), lines([row, ...details]));
-}
-
-/** @param start  the keys of what stands before the chain */
-export function chainPhrase(
+/** @param start  the keys of what stands before the chain. @returns each thing after the arrow of its link */
+export function chainPhrases(
   chain: readonly Thing[],
   start: readonly string[],
   { scene }: Brush,
   draw: (thing: Thing) => Phrase,
-): Phrase {
-  return separated(
-    chain.flatMap((thing, index) => {
-      const before = index === 0 ? start : [chain[index - 1]?.key ?? ''];
-      const forth = arrowOf(linksBetween(scene.links, before, [thing.key]), scene);
-      return [
-        isEmpty(forth) ? arrowOf(linksBetween(scene.links, [thing.key], before), scene, '◂') : forth,
-        draw(thing),
-      ];
-    }),
-  );
+): Phrase[] {
+  return chain.map((thing, index) => {
+    const before = index === 0 ? start : [chain[index - 1]?.key ?? ''];
+    const forth = arrowOf(linksBetween(scene.links, before, [thing.key]), scene);
+    const back = arrowOf(linksBetween(scene.links, [thing.key], before), scene, '◂');
+    return separated([isEmpty(forth) ? back : forth, draw(thing)]);
+  });
 }

@@ -5,11 +5,11 @@ import { type Block, largest, noBlock, stacked, widestOf } from '../parts/block.
 import { detailRows } from '../parts/details.ts';
 import { separated, twoSpaces, widthOf } from '../parts/phrase.ts';
 import type { Area } from '../parts/sheet.ts';
-import { coreOf, holdsBus, isCalled } from './core.ts';
+import { coreOf, isCalled } from './core.ts';
 import { dropsOf, stemOffset, wireServices } from './drops.ts';
 import { keysOfCore } from './members.ts';
-import { once, type Pen } from './pen.ts';
-import { chainsOf, sideGap, sidesBelow, sourcesOf, wireSides } from './sides.ts';
+import type { Pen } from './pen.ts';
+import { chainsOf, sideGap, sourcesOf, wireSides } from './sides.ts';
 import { entriesAtPills, type Station, stopOf } from './station.ts';
 
 export interface TierPlace {
@@ -24,41 +24,32 @@ export function headHeightOf(tier: Tier, pen: Pen): number {
   const { form } = pen;
   const keys = keysOfCore(tier);
   const rows = tier.services.length || Number(isCalled(tier, pen));
-  return rows + Number(rows > 0 && keys.length > 0 && form.hasBus && !holdsBus(tier, pen));
+  return rows + Number(rows > 0 && keys.length > 0 && form.hasBus && !tier.wall);
 }
 
 export function tierStation(tier: Tier, pen: Pen, { headHeight, indent }: TierPlace): Station {
   const isBelow = pen.form.sides === 'below';
   const head = servicesOf(tier, pen);
-  const core = coreOf(tier, pen);
+  // Without a row for its wires, a box reaches below its Service.
+  const core = coreOf(tier, pen, indent > 0 && !pen.form.hasBus ? indent + 2 * stemOffset : 0);
   const [sources, chains] = isBelow ? [noBlock, noBlock] : [sourcesOf(tier, pen), chainsOf(tier, pen)];
-  const below = isBelow ? sidesBelow(tier, pen) : noBlock;
   const left = sources.width + (sources.height > 0 && core.height + chains.height > 0 ? sideGap : 0);
   const right = chains.width + (chains.height > 0 && core.height > 0 ? sideGap : 0);
   const headLeft = head.height > 0 ? Math.max(indent, left) : indent;
   const coreIn = (area: Area): Area => {
-    const room = area.width - left - right;
-    const width = Math.min(room, widestOf(core));
-    // A narrow box stands below its Service, and not below the visitor.
-    const stem = headLeft - left + stemOffset;
-    const shift = stem + stemOffset < width ? 0 : Math.max(0, Math.min(room - width, stem - Math.floor(width / 2)));
-    return { x: area.x + left + (indent > 0 ? shift : 0), y: area.y + headHeight, width, height: core.height };
+    const width = Math.min(area.width - left - right, widestOf(core));
+    return { x: area.x + left, y: area.y + headHeight, width, height: core.height };
   };
   const block: Block = {
-    width: largest([headLeft + head.width, left + core.width + right, below.width]),
+    width: largest([headLeft + head.width, left + core.width + right]),
     widest: left + widestOf(core) + right,
-    height: headHeight + largest([sources.height, core.height + below.height, chains.height]),
+    height: headHeight + largest([sources.height, core.height, chains.height]),
     draw(sheet, area) {
       const middle = coreIn(area);
       head.draw(sheet, { x: area.x + headLeft, y: area.y, width: area.width - headLeft, height: head.height });
       sources.draw(sheet, { ...middle, x: middle.x - left, width: sources.width });
       core.draw(sheet, middle);
       chains.draw(sheet, { ...middle, x: middle.x + middle.width + right - chains.width, width: chains.width });
-      below.draw(sheet, {
-        ...area,
-        x: Math.min(middle.x, area.x + area.width - below.width),
-        y: middle.y + core.height,
-      });
       if (!isBelow) wireSides(sheet, tier, middle, pen);
       wireServices(sheet, tier, middle, pen);
     },
@@ -85,22 +76,20 @@ export function tierStation(tier: Tier, pen: Pen, { headHeight, indent }: TierPl
 
 /** `( Service menu ) picks app=menu`, one below the other. The pills are equally wide, and leave room for their common wire if there are several. */
 function servicesOf(tier: Tier, pen: Pen): Block {
-  return once(pen, tier, ['services', pen.form.isBrief], () => {
-    const pills = tier.services.map((service) => stopOf(service, pen));
-    const pillWidth = largest(pills.map(widthOf)) + (pills.length > 1 ? 3 : 0);
-    return stacked(
-      tier.services.map((service, index): Block => {
-        const [pill = [], details] = [pills[index], separated(detailRows(service, pen), twoSpaces)];
-        return {
-          width: pillWidth + (details.length > 0 ? widthOf(details) + 1 : 0),
-          height: 1,
-          draw(sheet, { x, y }) {
-            sheet.phrase(x, y, pill);
-            sheet.phrase(x + pillWidth + 1, y, details);
-            sheet.areas.set(service.key, { x, y, width: widthOf(pill), height: 1 });
-          },
-        };
-      }),
-    );
-  });
+  const pills = tier.services.map((service) => stopOf(service, pen));
+  const pillWidth = largest(pills.map(widthOf)) + (pills.length > 1 ? 3 : 0);
+  return stacked(
+    tier.services.map((service, index): Block => {
+      const [pill = [], details] = [pills[index], separated(detailRows(service, pen), twoSpaces)];
+      return {
+        width: pillWidth + (details.length > 0 ? widthOf(details) + 1 : 0),
+        height: 1,
+        draw(sheet, { x, y }) {
+          sheet.phrase(x, y, pill);
+          sheet.phrase(x + pillWidth + 1, y, details);
+          sheet.areas.set(service.key, { x, y, width: widthOf(pill), height: 1 });
+        },
+      };
+    }),
+  );
 }

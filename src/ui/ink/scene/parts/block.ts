@@ -112,25 +112,23 @@ export const plainEdge: Edge = { line: 'thin', style: 'border' };
 export interface Box {
   readonly edge: Edge;
   readonly inside: Block;
-  /** In the upper edge, at the left and at the right. */
+  /** In the upper edge. */
   readonly title?: Phrase | undefined;
-  readonly corner?: Phrase | undefined;
-  /** In the lower edge, at the left and at the right. */
+  /** In the lower edge. */
   readonly label?: Phrase | undefined;
-  readonly tail?: Phrase | undefined;
 }
 
 /** A frame with a cell of padding on each side. Wires join its edges, and pass behind its words. */
-export function boxed({ corner = [], edge, inside, label = [], tail = [], title = [] }: Box): Block {
+export function boxed({ edge, inside, label = [], title = [] }: Box): Block {
   return {
-    width: Math.max(inside.width + 4, widthInEdge(title, corner), widthInEdge(label, tail)),
+    width: Math.max(inside.width + 4, widthInEdge(title), widthInEdge(label)),
     widest: inside.widest && inside.widest + 4,
     height: inside.height + 2,
     draw(sheet, area) {
       const { height, width, x, y } = area;
       drawFrame(sheet, area, edge);
-      writeInEdge(sheet, area, title, corner);
-      writeInEdge(sheet, { ...area, y: y + height - 1 }, label, tail);
+      writeInEdge(sheet, area, title);
+      writeInEdge(sheet, { ...area, y: y + height - 1 }, label);
       inside.draw(sheet, { x: x + 2, y: y + 1, width: width - 4, height: height - 2 });
     },
   };

@@ -2,17 +2,13 @@
 import {
   buttonOf,
   type ControlButton,
-  controlsAt,
   controlsLeftOut,
   type PictureControl,
   stepOf,
 } from '../../../pictures/controls/control.ts';
-import type { Thing } from '../../../pictures/facts/thing.ts';
 import type { Row } from '../../rows.ts';
-import type { Style, Theme } from '../../theme.ts';
-import type { Brush } from './look.ts';
+import type { Theme } from '../../theme.ts';
 import { type Phrase, paintPhrase, type Span, separated, span, widthOf } from './phrase.ts';
-import { partWordsIn } from './words.ts';
 
 /**
  * `[add a pod] [remove one] [delete …bv8tx] [power off node-1]`: the replicas, and then the others in their order. Of those that every pod has, only the first pod's are there.
@@ -48,45 +44,6 @@ function verbsOf(control: PictureControl, namesWorkloads: boolean): Phrase {
   return separated([name, pressed(stepOf(control, 'more')), pressed(stepOf(control, 'fewer'))]);
 }
 
-/** @param wants  stands before − and + */
-export function controlsOn(thing: Thing, brush: Brush, wants: Phrase = []): Phrase {
-  return separated(
-    controlsAt(brush.controls, thing).flatMap((control) => [
-      control.kind === 'replicas' ? wants : [],
-      controlOf(control, brush),
-    ]),
-  );
-}
-
-/** @returns the sets of controls to try in a narrow picture. Labelled buttons are the widest: those of the pods go first, and then all */
-export function everFewer(controls: readonly PictureControl[]): (readonly PictureControl[])[] {
-  const sets = [
-    controls,
-    controls.filter((each) => each.kind !== 'send' || !each.pod),
-    controls.filter((each) => each.kind !== 'send'),
-  ];
-  return sets.filter(({ length }, index) => length > 0 && length !== sets[index - 1]?.length);
-}
-
-function controlOf(control: PictureControl, { scene }: Brush): Phrase {
-  const words = partWordsIn[scene.language];
-  switch (control.kind) {
-    case 'replicas':
-      return [
-        pressable('[−]', stepOf(control, 'fewer')),
-        span(` ${control.count} `, 'bold'),
-        pressable('[+]', stepOf(control, 'more')),
-      ];
-    case 'switch':
-      return [pressable(`[${control.isOn ? words.switchOff : words.switchOn}]`, buttonOf(control))];
-    case 'delete':
-      // It is faint, so that it is not taken for the sign of a failure.
-      return [pressable('×', buttonOf(control), 'dim')];
-    case 'send':
-      return [pressable(`[${control.name}]`, buttonOf(control))];
-  }
-}
-
-function pressable(text: string, button: ControlButton | undefined, style: Style = 'accent'): Span {
-  return button ? { ...span(text, style), click: { kind: 'touch', key: button.key } } : span(text, 'dim');
+function pressable(text: string, { key }: ControlButton): Span {
+  return { ...span(text, 'accent'), click: { kind: 'touch', key } };
 }

@@ -4,9 +4,10 @@ import { objectWordsIn } from '../../../pictures/facts/objects/words.ts';
 import { type Detail, type DetailKind, isTrouble, type Thing } from '../../../pictures/facts/thing.ts';
 import { hasTrouble, isPicked, textOfDetail } from '../../../pictures/scene/detail-text.ts';
 import { detailsAt } from '../../../pictures/scene/levels.ts';
+import { sceneWordsIn } from '../../../pictures/scene/spoken-words.ts';
 import type { Style } from '../../theme.ts';
 import { type Brush, stateStyles } from './look.ts';
-import { firstThatFits, isEmpty, type Phrase, padded, separated, span } from './phrase.ts';
+import { firstThatFits, isEmpty, type Phrase, padded, separated, span, twoSpaces } from './phrase.ts';
 
 const gaugeWidth = 6;
 /** A gauge of two levels is this long, if its row may be `wideRow` cells wide. */
@@ -18,7 +19,7 @@ const loadLevels = '▁▂▃▄▅▆▇█';
 /** Long gauges begin in one column, after `cpu` as after `memory`. */
 const nameWidth = 6;
 /** No detail is wider, so that one long value does not cost a picture all of its details. */
-export const widestDetail = 48;
+const widestDetail = 48;
 
 /**
  * @param widest  a detail loses whole parts until it fits
@@ -28,12 +29,15 @@ export function detailRows(thing: Thing, brush: Brush, widest = widestDetail): P
   const { leftOut, shown } = detailsAt(thing, brush.level, brush.scene);
   const rows = shown.map((detail) => detailOf(detail, brush, widest)).filter((row) => !isEmpty(row));
   const count = leftOut + shown.length - rows.length;
-  const last = shown.at(-1);
-  // `replicas: 2 +1` would read as a sum.
-  const more = last?.kind === 'field' && /^\d+$/.test(last.value) ? '…' : `+${count}`;
+  const more = sceneWordsIn[brush.scene.language].more(count);
   return rows.map((row, index) =>
     index === rows.length - 1 && count > 0 ? separated([row, [span(more, 'dim')]]) : row,
   );
+}
+
+/** A row of details keeps two cells for its sign, so that its words stay in place when a sign comes. */
+export function hanging(row: Phrase): Phrase {
+  return row[0]?.text.length === 1 && row[1]?.text === ' ' ? row : [twoSpaces, ...row];
 }
 
 /** @returns an empty phrase if not even its shortest form fits */

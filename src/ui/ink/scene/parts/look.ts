@@ -1,6 +1,5 @@
 /** How a thing looks at this moment: its state, and its emphasis by the scene's attention and notes. */
 
-import type { PictureControl } from '../../../pictures/controls/control.ts';
 import { isFault, isTrouble, type Revision, type State, type Thing } from '../../../pictures/facts/thing.ts';
 import type { Arranged } from '../../../pictures/scene/cluster-scene.ts';
 import { type Emphasis, emphasisOf, isSolid } from '../../../pictures/scene/emphasis.ts';
@@ -15,8 +14,6 @@ import { opening, type Phrase, separated, span } from './phrase.ts';
 export interface Brush {
   readonly scene: Arranged;
   readonly level: Level;
-  /** Empty where nobody can click. */
-  readonly controls: readonly PictureControl[];
 }
 
 /** In a scene, all that waits is yellow. */

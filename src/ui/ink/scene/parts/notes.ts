@@ -20,7 +20,7 @@ export function isMoment({ moment }: Note): boolean {
 }
 
 /** @param name  of its thing, if the note stands apart from it */
-export function phraseOfNote(note: Note, name = ''): Phrase {
+function phraseOfNote(note: Note, name = ''): Phrase {
   const isNamed = note.moment === 'beat' || note.text.includes(name);
   const text = [isNamed ? '' : shortened(name, longestName), note.text].filter((part) => part !== '').join(': ');
   const style = note.moment === 'beat' ? 'bold' : note.moment === 'fact' ? 'dim' : stateStyles[note.health];

@@ -1,24 +1,18 @@
-/** A pod as a sign, as a sign with its name, and as a card; and many pods as a count. */
+/** A pod as a sign, as a sign with its name, and as a tile. */
 
 import { isTrouble, type Pod, type PodCount, type Pods } from '../../../pictures/facts/thing.ts';
 import { emphasisOf, isSolid } from '../../../pictures/scene/emphasis.ts';
 import { podSigns } from '../../../pictures/scene/signs.ts';
 import { type Style, solidStyle } from '../../theme.ts';
 import { type Block, boxed, keyed, lines } from './block.ts';
-import { controlsOn } from './controls.ts';
-import { detailOf, detailRows } from './details.ts';
 import { type Brush, edgeOf, markOf, nameOf, stateStyles, styleOfRevision } from './look.ts';
-import { isEmpty, opening, type Phrase, restyled, separated, space, span, widthOf } from './phrase.ts';
+import { opening, type Phrase, restyled, separated, span, widthOf } from './phrase.ts';
 
 export interface PodForm {
   /** It does not stand in the box of its workload, so its name begins with that of the workload. */
   readonly hasGroup?: boolean | undefined;
   /** It does not stand in the box of its revision, so it has the revision's sign while there are two. */
   readonly hasRevision?: boolean | undefined;
-  /** A card without details has the word of its state inside. */
-  readonly isNeverEmpty?: boolean | undefined;
-  /** Of a detail. */
-  readonly widest?: number | undefined;
 }
 
 /** `●`. With `hasRevision`, a Ready pod is the sign of its revision, as in the visitor's strip. */
@@ -30,10 +24,12 @@ export function podSign(pod: Pod, { scene }: Brush, { hasRevision }: PodForm = {
   return [opening(pod.id, span(sign, hue ?? stateStyles[pod.health], isLit ? 'selected' : undefined))];
 }
 
-/** `● bv8tx`, or `● menu-…-bv8tx ◆` */
+/** `● …bv8tx`, or `● menu-…bv8tx ◆` */
 export function podName(pod: Pod, { scene }: Brush, form: PodForm = {}, isFramed = false): Phrase {
   const hue = styleOfRevision(pod.revision);
-  const text = form.hasGroup && pod.group !== '' && pod.name !== '' ? `${pod.group}-…${pod.name}` : pod.name;
+  // A name that leaves out its workload is not one that kubectl knows, and shows that.
+  const gap = pod.group === '' || pod.name === '' ? '' : form.hasGroup ? `${pod.group}-…` : '…';
+  const text = gap + pod.name;
   return separated([
     [opening(pod.id, span(podSigns[pod.lifecycle], stateStyles[pod.health]))],
     nameOf(pod, scene, { hue, isFramed, text }),
@@ -49,40 +45,8 @@ export function podWord(pod: Pod): Phrase {
     : [span(pod.word, stateStyles[pod.health])];
 }
 
-/** The rows below a pod's name. The word of its state takes the row of its node or address, so that the pod keeps its height. */
-export function podRows(pod: Pod, brush: Brush, widest?: number): Phrase[] {
-  const word = podWord(pod);
-  if (isEmpty(word)) return detailRows(pod, brush, widest);
-  const spare = brush.level.details.findLast(
-    (kind) => !brush.scene.askedDetails.includes(kind) && pod.details.some((detail) => detail.kind === kind),
-  );
-  return [word, ...detailRows({ ...pod, details: pod.details.filter(({ kind }) => kind !== spare) }, brush, widest)];
-}
-
-/** A row that is kept for the word of a state is not left empty. */
-export function orState(pod: Pod, rows: readonly Phrase[]): readonly Phrase[] {
-  return rows.length > 0 ? rows : [[span(pod.word, 'dim')]];
-}
-
-/** A frame with the pod's name above, its containers and other details inside, and its address below. */
-export function podCard(pod: Pod, brush: Brush, form: PodForm = {}): Block {
-  const address = brush.level.details.includes('address')
-    ? pod.details.find(({ kind }) => kind === 'address')
-    : undefined;
-  const inside = podRows({ ...pod, details: pod.details.filter((detail) => detail !== address) }, brush, form.widest);
-  const isAbsent = pod.lifecycle === 'gone' || pod.lifecycle === 'wanted';
-  const card = boxed({
-    edge: edgeOf({ ...pod, isMissing: pod.isMissing || isAbsent }, brush.scene, styleOfRevision(pod.revision)),
-    title: podName(pod, brush, form, true),
-    corner: controlsOn(pod, brush),
-    inside: lines(form.isNeverEmpty ? orState(pod, inside) : inside),
-    label: address && detailOf(address, brush),
-  });
-  return keyed(pod.key, card);
-}
-
 /** @returns the style of a pod that the last row of a hall can see; undefined if it is only an outline */
-export function solidStyleOf(pod: Pod, { scene }: Brush): Style | undefined {
+function solidStyleOf(pod: Pod, { scene }: Brush): Style | undefined {
   if (!isSolid(pod, scene) || pod.lifecycle === 'gone' || pod.lifecycle === 'wanted') return undefined;
   const hue = pod.lifecycle === 'ready' ? styleOfRevision(pod.revision, true) : undefined;
   return hue ?? solidStyle[pod.health === 'working' ? 'warning' : pod.health];
@@ -92,8 +56,12 @@ export function solidStyleOf(pod: Pod, { scene }: Brush): Style | undefined {
 export function podTile(pod: Pod, brush: Brush, form: PodForm = {}, height = 3): Block {
   const name = podName(pod, brush, form, true);
   const style = solidStyleOf(pod, brush);
-  if (!style && height > 1) return { ...podCard({ ...pod, details: [], word: '' }, brush, form), height };
-  const shown = style ? restyled(name, style) : name;
+  if (!style) {
+    const isMissing = pod.isMissing || pod.lifecycle === 'gone' || pod.lifecycle === 'wanted';
+    const edge = edgeOf({ ...pod, isMissing }, brush.scene, styleOfRevision(pod.revision));
+    return { ...boxed({ edge, title: name, inside: lines([]) }), height };
+  }
+  const shown = restyled(name, style);
   return keyed(pod.key, {
     width: widthOf(name) + 2,
     height,
@@ -104,13 +72,8 @@ export function podTile(pod: Pod, brush: Brush, form: PodForm = {}, height = 3):
   });
 }
 
-/** `●×12 ✗×2` */
-export function countsOf(counts: readonly PodCount[]): Phrase {
-  return separated(
-    counts.map(({ count, health, lifecycle }) => [
-      span(podSigns[lifecycle] + (count > 1 ? `×${count}` : ''), stateStyles[health]),
-    ]),
-  );
+export function totalOf(counts: readonly PodCount[]): number {
+  return counts.reduce((sum, { count }) => sum + count, 0);
 }
 
 /** The counts of the pods that are not among those drawn. */
@@ -121,14 +84,4 @@ export function countsBeyond({ counts }: Pods, drawn: readonly Pod[]): PodCount[
   return counts
     .map((each) => ({ ...each, count: each.count - drawn.filter((pod) => isIn(pod, each)).length }))
     .filter(({ count }) => count > 0);
-}
-
-/** `● ● ✗` for a few pods, and counts for more than `most` or at the level of counts. */
-export function signsOf(pods: Pods, brush: Brush, form: PodForm = {}, gap = space, most = 8): Phrase {
-  const { counts, listed, total } = pods;
-  if (total > Math.min(most, listed.length) || (brush.level.pods === 'counts' && total > 1)) return countsOf(counts);
-  return separated(
-    listed.map((pod) => podSign(pod, brush, form)),
-    gap,
-  );
 }

@@ -13,6 +13,8 @@ type Spot = NonNullable<Row['spots']>[number];
 export class Sheet extends Canvas {
   /** By the key of a thing, where it is drawn. */
   readonly areas = new Map<string, Area>();
+  /** The keys of the pods whose area is that of a count. */
+  readonly counted = new Set<string>();
   readonly #spots = new Map<number, Spot[]>();
 
   phrase(x: number, y: number, phrase: Phrase): void {

@@ -2,7 +2,6 @@
 import { isTrouble, type Shape, type Thing } from '../../../pictures/facts/thing.ts';
 import { showsWholeLoad } from '../../../pictures/scene/levels.ts';
 import { type Block, boxed, keyed, lines } from './block.ts';
-import { controlsOn } from './controls.ts';
 import { detailRows } from './details.ts';
 import { type Brush, edgeOf, markOf, nameOf, stateOf } from './look.ts';
 import { dot, isEmpty, type Phrase, separated, space, span } from './phrase.ts';
@@ -64,12 +63,7 @@ export function headingOf(thing: Thing, brush: Brush, form: ThingForm = {}, isFr
 export function pillOf(thing: Thing, brush: Brush, form: ThingForm = {}): Phrase {
   const [left = '', right = ''] = thing.isMissing ? '┆┆' : isRound(thing) ? '()' : '[]';
   const { style } = edgeOf(thing, brush.scene);
-  return separated([
-    [span(left, style)],
-    headingOf(thing, brush, form),
-    controlsOn(thing, brush),
-    [span(right, style)],
-  ]);
+  return separated([[span(left, style)], headingOf(thing, brush, form), [span(right, style)]]);
 }
 
 /** A frame with the thing's name above, its details inside, and its state below. */
@@ -82,7 +76,6 @@ export function cardOf(thing: Thing, brush: Brush, form: ThingForm = {}): Block 
   const card = boxed({
     edge: edgeOf(thing, brush.scene),
     title: separated([titleOf(thing, brush, form, true), mark]),
-    corner: controlsOn(thing, brush),
     inside: lines(rows.length > 0 ? rows : [status]),
     label: hasLoad ? details.at(-1) : rows.length > 0 ? status : [],
   });

@@ -6,21 +6,9 @@ import { levelOfVisitors } from '../../../pictures/scene/levels.ts';
 import { leadsWithShares, textOfShare } from '../../../pictures/scene/shares.ts';
 import { sceneWordsIn } from '../../../pictures/scene/spoken-words.ts';
 import { clip } from '../../../words/line.ts';
-import { type Block, boxed, keyed, lines } from './block.ts';
-import { controlsOn } from './controls.ts';
 import { detailRows } from './details.ts';
-import { type Brush, edgeOf, markOf, nameOf, stateOf, styleOfRevision } from './look.ts';
-import {
-  firstThatFits,
-  isEmpty,
-  type Phrase,
-  padded,
-  type Span,
-  separated,
-  span,
-  twoSpaces,
-  widthOf,
-} from './phrase.ts';
+import { type Brush, markOf, nameOf, stateOf, styleOfRevision } from './look.ts';
+import { firstThatFits, type Phrase, padded, type Span, separated, span, twoSpaces, widthOf } from './phrase.ts';
 
 export const visitStyles = { ok: 'good', slow: 'warn', failed: 'bad' } as const;
 
@@ -46,7 +34,7 @@ export function answerOf(visitor: Visitor, width: number, language: Language): P
 }
 
 /** The first part leaves room for the lost requests if it can, and the others follow as far as they fit. */
-function reportOf(visitor: Visitor, width: number, language: Language): Phrase {
+export function reportOf(visitor: Visitor, width: number, language: Language): Phrase {
   const { answered = 0, lost = 0 } = visitor.totals ?? {};
   const words = sceneWordsIn[language];
   const losses = lost > 0 ? [span(words.lost(lost), 'bad')] : [];
@@ -97,34 +85,7 @@ export function visitorName(visitor: Visitor, brush: Brush, isFramed = false): P
 export function visitorInRow(visitor: Visitor, brush: Brush, stripLength: number, widestAnswer: number): Phrase {
   return separated([
     visitorName(visitor, brush),
-    controlsOn(visitor, brush),
     stripOf(visitor, stripLength),
     reportOf(visitor, widestAnswer, brush.scene.language),
   ]);
-}
-
-/** What the visitor asks for, its strip and its answer, in rows of `width` cells, so that nothing moves when the answer changes. */
-export function visitorRows(visitor: Visitor, width: number, language: Language): Phrase[] {
-  const rows = [
-    firstThatFits(
-      [visitor.request, visitor.request.replace(/^http:\/\/|\/$/g, '')].map((text) => [span(text, 'dim')]),
-      width,
-    ),
-    stripOf(visitor, width),
-    reportOf(visitor, width, language),
-  ];
-  return rows.filter((row) => !isEmpty(row)).map((row) => padded(row, width));
-}
-
-/** @param width  of its inside */
-export function visitorCard(visitor: Visitor, brush: Brush, width: number): Block {
-  const rows = visitorRows(visitor, width, brush.scene.language);
-  const card = boxed({
-    edge: edgeOf(itself(visitor), brush.scene),
-    title: visitorName(visitor, brush, true),
-    corner: controlsOn(visitor, brush),
-    // Its wire leaves from the first row inside, also before its first request.
-    inside: lines(rows.length > 0 ? rows : [padded([], width)]),
-  });
-  return keyed(visitor.key, card);
 }

@@ -16,16 +16,17 @@ const en = {
   /** For a column that is too narrow for kubectl's word. */
   shortStates: shortStates.en,
   wants: 'wants',
-  switchOff: 'stop',
-  switchOn: 'start',
+  /** In the place of the name of a pod that does not exist yet. */
+  missing: 'missing',
+  also: 'also:',
 };
 
 const es: typeof en = {
   ...sceneWordsIn.es,
   shortStates: shortStates.es,
   wants: 'pide',
-  switchOff: 'parar',
-  switchOn: 'iniciar',
+  missing: 'falta',
+  also: 'además:',
 };
 
 export const partWordsIn: Bilingual<typeof en> = { en, es };

@@ -55,6 +55,7 @@ export function byOwnerOf(subject: Subject): ByOwnerScene {
         .map(({ visitor }) => ({ ...visitor, key: senderKey(visitor.key, twice) })),
       hasGuests:
         plan.frame !== undefined && outside.some((each) => homeOf(each) === plan && !isInFrame(each.from, plan)),
+      furtherCount: plan.furtherCount,
       entrance: plan.entrance.map((target) => entranceThingOf(subject, target, callers)),
       tiers: plan.tiers.map((tier) => tierOf(subject, tier, callers, traffic.gone, wanted.isWhole)),
     }),

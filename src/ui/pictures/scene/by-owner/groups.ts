@@ -57,11 +57,16 @@ export function groupsOf(
       tiers: members.flatMap((stop) => (stop.tier && kept.has(stop) ? stop.tier : [])),
     }),
   );
+  const leftOut = framed.flat().filter((stop) => stop.tier && !kept.has(stop));
+  const counted = (group: GroupPlan): GroupPlan => ({
+    ...group,
+    furtherCount: leftOut.filter((stop) => group.frame && frames.get(stop) === group.frame).length || undefined,
+  });
+  // A frame whose tiers are all left out goes with them, unless it is the subject.
+  const filled = groups.filter(({ entrance, tiers: own }) => own.length + entrance.length > 0);
   return {
-    groups: withEmptyFrames(groups, wanted).filter(
-      (each) => each.frame || each.tiers.length + each.entrance.length > 0,
-    ),
-    leftOut: framed.flat().flatMap((stop) => (stop.tier && !kept.has(stop) ? stop.targets.slice(0, 1) : [])),
+    groups: withEmptyFrames(filled, wanted).map(counted),
+    leftOut: leftOut.flatMap(({ targets }) => targets.slice(0, 1)),
   };
 }
 

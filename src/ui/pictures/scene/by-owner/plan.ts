@@ -7,6 +7,8 @@ export interface GroupPlan {
   readonly frame: string | undefined;
   readonly entrance: readonly string[];
   readonly tiers: readonly TierPlan[];
+  /** The number of tiers in the frame that have no room. */
+  readonly furtherCount?: number | undefined;
 }
 
 export interface TierPlan {

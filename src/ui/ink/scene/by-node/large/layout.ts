@@ -56,7 +56,7 @@ export function drawLarge(scene: ByNodeScene, { height, theme, traffic, width }:
   const strip = (rows: number) => rowsFrom(drawStrip(scene, { width, height: rows }, theme, isStripLit));
   if (height < (sender ? 2 : 1)) return strip(height);
   const rows = planOf(scene, width, height);
-  const brush = { scene, level: plainLevel, controls: [], words: wordsIn[scene.language] };
+  const brush = { scene, level: plainLevel, words: wordsIn[scene.language] };
   const sketch: Sketch = { ...brush, sheet: new Sheet(width, heightOf(rows)), ways: new Map(), wires: new Map() };
   drawBands(sketch, rows);
   if (traffic) drawFlights(sketch, traffic);

@@ -47,7 +47,7 @@ export function drawUsual(scene: ByNodeScene, room: SceneRoom): Row[] {
   if (scene.nodes.length === 0 || room.width < narrowestPicture) return [];
   // Only the details that are the subject are drawn.
   const level = { ...plainLevel, details: scene.askedDetails, mostOfKind: mostDetailsOfKind };
-  const brush: NodeBrush = { scene, level, controls: [], words: wordsIn[scene.language], isMixed: hasMixedPods(scene) };
+  const brush: NodeBrush = { scene, level, words: wordsIn[scene.language], isMixed: hasMixedPods(scene) };
   const hasDetails = scene.askedDetails.some((kind) => kind !== 'remark');
   const columns = columnsOf(scene, room.width, hasDetails);
   const { centre, column, nodes, width } = columns;
