@@ -12,7 +12,7 @@ const open = (args: readonly string[], home: string) => openProgram(home, { widt
 async function boot(app: TerminalUser): Promise<void> {
   await app.sees('kubectl get', 20_000);
   app.enters('speed 10');
-  await app.sees(/▸ 0:0[1-9]:[\s\S]*╰ API server .*╰ etcd /, 60_000);
+  await app.sees(/▸ 0:0[1-9]:[\s\S]*API server .* etcd /, 60_000);
 }
 
 test('a fault can be injected from the menu, explained, rewound, forked and shared', async () => {

@@ -45,7 +45,7 @@ test('the learner fixes the first lesson, and progress is saved', async () => {
   app.enters(digitOf(await app.sees('2/6 · '), 'nobody asked'));
   await app.sees('no output shows it yet');
   app.enters('kubectl get deployment web');
-  await app.sees(/Right: .*\n.*NAME +READY *\n.*web +0\/0/, 15_000);
+  await app.sees(/web +0\/0[\s\S]*Right: /, 15_000);
   app.press('enter');
   await app.sees('3/6 · ');
   app.press('enter');

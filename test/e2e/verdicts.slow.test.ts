@@ -30,7 +30,7 @@ test('the scene does not reveal the cause until the learner has answered and see
   app.enters('kubectl describe pod -l app=web --show-events | grep -m 1 "Events:.*none"');
   await app.sees('Right: the scheduler');
   app.press('f6');
-  await app.sees(/┗ ✗ scheduler.*\n.*✗ \w/, 10_000);
+  await app.sees(/┗ ✗ scheduler[\s\S]*✗ its static pod/, 10_000);
 }, 60_000);
 
 test('a fix that grants too much keeps the goal open, and the screen says what is wrong with it', async () => {
