@@ -61,7 +61,7 @@ afterAll(() => expect(app.bug()).toBeUndefined());
 test('a step replays its command beside its text and the output, waits for the reader, and rests on the last hop', async () => {
   await app.run('kubectl create configmap hello');
   pass(200);
-  expect(app.screen()).toMatch(/Add an entry.*← 1\/\d →.*hello created/s);
+  expect(app.screen()).toMatch(/← 1\/\d →.*Add an entry.*hello created/s);
   expect(app.screen()).toMatch(bothKeys);
   pass(40_000);
   expect(hop()).toBe(1);
