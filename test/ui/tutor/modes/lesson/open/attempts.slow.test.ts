@@ -112,8 +112,9 @@ describe('a lesson', () => {
     const { attempts, progress, run } = await playLesson(['wanted', 'cluster'], typed);
     expect(attempts()).toMatchObject([{ outcome: 'unaided', fix: 'typed' }]);
     expect(progress().lessons[lesson.id]?.unaided).toEqual([1]);
+    run.showMore();
     expect(run.view('es').text).toContain(
-      'Escribiste tú el arreglo, sin ayuda. Diagnósticos correctos: 1\u00a0de\u00a01.',
+      'Resolviste tú la tarea, sin ayuda. Diagnósticos correctos: 1\u00a0de\u00a01.',
     );
   });
 
