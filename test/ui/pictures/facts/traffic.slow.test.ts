@@ -410,7 +410,9 @@ describe('the past of a strip', () => {
     const taught = (await look(lessonOf(['pod/client', 'service/web'], [], { mode: 'learn' }), true)).visitor;
     expect(stripOf(taught, 200)).toBe(stripOf(rolled, 200));
     expect(taught?.shares?.map(({ revision }) => revision.name)).toEqual(['1.0', 'revision 2']);
-    await run(4, 'kubectl scale deployment web --replicas=3');
+    await run(0, 'kubectl scale deployment web --replicas=3');
+    expect(sharesOf((await look()).visitor)).toEqual(sharesOf(rolled));
+    await run(4);
     expect(sharesOf((await look()).visitor)).toEqual(['■ 1.0 0', '◆ 2.0 100']);
     await run(70, 'kubectl rollout undo deployment/web');
     const { visitor } = await look();

@@ -13,7 +13,7 @@ export function lastChangeUs({ focus, world }: Subject, countsExec: CountsExec):
 }
 
 /** @returns some time before `earliestUs` if nothing was changed since then */
-export function changedAtUs(world: World, countsExec: CountsExec, earliestUs: number): number {
+export function changedAtUs(world: World, countsExec: CountsExec, earliestUs: number, latestUs = world.now): number {
   const counts = (path: string) => {
     const [, namespace, name] = /([^/]+)\/pods\/([^/]+)\/exec\b/.exec(path) ?? [];
     return name === undefined || countsExec(`pod/${namespace}/${name}`);
@@ -23,7 +23,8 @@ export function changedAtUs(world: World, countsExec: CountsExec, earliestUs: nu
       ? counts(text(input.body, 'path'))
       : input.type !== 'feed' && text(input, 'host') !== 'laptop';
   const change = world.inputs.findLast(
-    ({ at, input, refused }) => at < earliestUs || (!refused && isChange(input) && isOfCluster(input)),
+    ({ at, input, refused }) =>
+      at < earliestUs || (at <= latestUs && !refused && isChange(input) && isOfCluster(input)),
   );
   return change?.at ?? 0;
 }

@@ -120,10 +120,10 @@ function stripOf(
 ): Strip {
   const visitOf = visitReader(subject);
   const visits = cells.map(visitOf);
-  const sinceUs = changedAtUs(subject.world, () => false, sent[0]?.at ?? subject.world.now);
-  // Until an answer follows the change, the shares stay as they were at the last answer.
   const answered = sent.filter(({ isFailure, isLookup }) => !isFailure && !isLookup);
-  const recent = answered.filter(({ at }, index) => at >= sinceUs || index === answered.length - 1);
+  // Until an answer follows a change, the shares stay as they were.
+  const sinceUs = changedAtUs(subject.world, () => false, answered[0]?.at ?? subject.world.now, answered.at(-1)?.at);
+  const recent = answered.filter(({ at }) => at >= sinceUs);
   return {
     visits,
     count,
