@@ -1,9 +1,11 @@
 /** The words that the page adds to a scene. */
-import type { Bilingual } from '../../../sim/lib/language.ts';
+import { type Bilingual, counted } from '../../../sim/lib/language.ts';
 import { sceneWordsIn } from '../../pictures/scene/spoken-words.ts';
 
 const english = {
   ...sceneWordsIn.en,
+  slow: (count: number) => `${count} slow`,
+  latest: (counts: string) => `lately: ${counts}`,
   replay: {
     left: 'Previous step of the replay',
     right: 'Next step of the replay',
@@ -15,6 +17,8 @@ const english = {
 
 const spanish: typeof english = {
   ...sceneWordsIn.es,
+  slow: (count) => counted(count, 'lenta'),
+  latest: (counts) => `últimas: ${counts}`,
   replay: {
     left: 'Paso anterior de la repetición',
     right: 'Paso siguiente de la repetición',

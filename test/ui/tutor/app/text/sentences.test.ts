@@ -59,6 +59,7 @@ test.each<[string, string, (text: Texts, count: number) => string]>([
   ['1 cluster|2 clusters', '1 clúster|2 clústeres', (text, count) => text.doctor.cache('/cache', count, '5', 9)],
   ['1 text file is|2 text files are', '1 archivo|2 archivos', (text, count) => text.page.folder.taken(count)],
   ['1 answered|2 answered', '1 respondida|2 respondidas', (text, count) => text.pageScene.answered(count)],
+  ['1 slow|2 slow', '1 lenta|2 lentas', (text, count) => text.pageScene.slow(count)],
   ['1 lost|2 lost', '1 perdida|2 perdidas', (text, count) => text.pageScene.lost(count)],
 ])('one and two are %s, and %s', (english, spanish, say) => {
   expect(inBoth((text) => [say(text, 1), say(text, 2)])).toEqual([english, spanish].map((forms) => forms.split('|').map(withWords)));

@@ -1,4 +1,4 @@
-/** What became of the visitor's requests, below a mechanism. */
+/** What became of the visitor's latest requests, below a mechanism. It counts its own cells, and says so, since these are no totals. */
 import type { Visit } from '../../../../../lessons/texts/strip-block.ts';
 import { useSceneWords } from '../../parts/host.ts';
 
@@ -20,7 +20,7 @@ export function Strip({ visits }: { readonly visits: readonly Visit[] }) {
           </svg>
         ))}
       </div>
-      <small>{hasTurnedOnce ? words.oneThen(before, after) : counts.join(', ')}</small>
+      <small>{words.latest(hasTurnedOnce ? words.oneThen(before, after) : counts.join(', '))}</small>
     </div>
   );
 }
