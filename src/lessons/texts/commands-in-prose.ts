@@ -2,7 +2,8 @@
 
 const programs =
   /^(kubectl|kubeadm|helm|etcdctl|crictl|systemctl|journalctl|ssh|scp|curl|openssl|cat|cp|ls|head|tail|grep|diff|sed|sh|bash|ip|iptables|nft|sysctl|cloud|fault|why|explain) \S/;
-const placeholder = /(?<=^|[ =/])\p{Lu}{2,}(?= |$)/u;
+/** A word in capitals, or several that are joined, as in `KEY=VALUE` and `'HOST/*=SERVICE:PORT'`. */
+const placeholder = /(?<=^|[ =/])(?:\p{Lu}{2,}|'?\p{Lu}{2,}(?:[=:/*]+\p{Lu}{2,})+'?)(?= |$)/u;
 
 export function isCommand(code: string): boolean {
   return programs.test(code) && !code.includes('…');

@@ -1,6 +1,7 @@
 /** The shell's output and its prompt. */
 
 import { laptopPrompt } from '../../../shell/laptop/prompt/laptop-prompt.ts';
+import { isAtShell, isOutermost } from '../../../shell/laptop/terminals/place.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { canCompose } from '../../tutor/app/input/compose.ts';
 import { filterTarget } from '../../tutor/app/views/filtered-model.ts';
@@ -111,16 +112,22 @@ export function promptOf({ hasWaitingKeys, terminal }: ShellPane, model: ViewMod
     isBusy,
     isCurrent: !hasWaitingKeys,
     completions: completions ?? [],
-    canCompose: canCompose(model) && model.step === 'task' && editor.line === '' && !isBusy && !terminal.choices,
+    canCompose: canCompose(model) && offersFirstWord(terminal, model) && editor.line === '' && !isBusy && !terminal.choices,
     choices: choicesOf(terminal, model),
     filter: isFiltering ? filterField(model) : undefined,
     isScripted: policy.isScripted && !isImprovising,
   };
 }
 
-/** The first word is offered only for a task, so that its choices do not stay beside the next question. */
-function choicesOf({ choices, editor: { line } }: TerminalState, { step }: ViewModel): Prompt['choices'] {
-  if (choices?.line !== line || (line === '' && step !== 'task')) return undefined;
+/** The first word is offered for a task, and for the way out of a container or a node. So its choices do not stay beside the next question. */
+function offersFirstWord({ place }: TerminalState, { step }: ViewModel): boolean {
+  return isAtShell(place) && (step === 'task' || !isOutermost(place));
+}
+
+function choicesOf(terminal: TerminalState, model: ViewModel): Prompt['choices'] {
+  const { choices } = terminal;
+  const { line } = terminal.editor;
+  if (choices?.line !== line || (line === '' && !offersFirstWord(terminal, model))) return undefined;
   return {
     words: choices.words.map((label) => ({ label, action: { kind: 'compose', line: withWord(line, label) } })),
     back: line === '' ? { kind: 'key', name: 'esc' } : { kind: 'compose', line: withoutLastWord(line) },

@@ -6,6 +6,7 @@
 import type { Lesson } from '../../../../lessons/format/lesson/lesson.ts';
 import { commandsIn, withoutCommands } from '../../../../lessons/texts/commands-in.ts';
 import { beforePlaceholder, isCommand, isPlaceholder } from '../../../../lessons/texts/commands-in-prose.ts';
+import { isOutermost, laptopPlace, type ShellPlace } from '../../../../shell/laptop/terminals/place.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { commandsOf } from './split-line.ts';
 
@@ -21,6 +22,8 @@ export interface Sources {
   /** The shell's candidates for the word after the line. */
   readonly completions: readonly string[];
   readonly lastOutput: string;
+  /** Where the line will run; the laptop unless given. */
+  readonly place?: ShellPlace;
 }
 
 /** More of the shell's candidates would bury the words of the lesson. */
@@ -60,9 +63,10 @@ export function withoutLastWord(line: string): string {
   return line.slice(0, line.lastIndexOf(last));
 }
 
-export function choicesAfter(line: string, { commands, completions, lastOutput }: Sources): string[] {
+export function choicesAfter(line: string, sources: Sources): string[] {
+  const { commands, completions, lastOutput, place = laptopPlace } = sources;
   const typed = wordsOf(commandsOf(line).at(-1)?.words ?? []);
-  const all = commands.flatMap(formsOf);
+  const all = formsAt(place, commands.flatMap(formsOf));
   const forms = formsLike(typed, all);
   // A flag or a key has the values that it has in any command.
   const values = line.endsWith('=') ? all.flatMap((form) => form.filter((_, at) => form[at - 1] === typed.at(-1))) : [];
@@ -79,6 +83,22 @@ export function choicesAfter(line: string, { commands, completions, lastOutput }
   return sorted(areAlternatives ? [...literal, ...local] : literal);
 }
 
+/** A container knows only what the lesson runs with `exec`, and a node also what it runs with `ssh`. `exit` leaves both. */
+function formsAt(place: ShellPlace, forms: readonly string[][]): readonly string[][] {
+  if (isOutermost(place)) return forms;
+  const inner =
+    place.kind === 'container'
+      ? forms.flatMap(commandOfExec)
+      : forms.map((form) => (form[0] === 'ssh' ? form.slice(2) : form));
+  return [...inner, ['exit']];
+}
+
+/** @returns no command or one. A further shell would only need a further `exit` */
+function commandOfExec(form: readonly string[]): string[][] {
+  const command = form[1] === 'exec' && form.includes('--') ? form.slice(form.indexOf('--') + 1) : [];
+  return /^(|sh|bash)$/.test(command[0] ?? '') ? [] : [command];
+}
+
 function sorted(words: readonly string[]): string[] {
   return [...new Set(words)].sort().slice(0, mostChoices);
 }
@@ -88,9 +108,11 @@ export function isOpen(word: string): boolean {
   return word.startsWith('$') || word === 'N' || isPlaceholder(word);
 }
 
-/** A flag's value is a word of its own: `--replicas=` and `3`. */
+/** A flag's value is a word of its own: `--replicas=` and `3`. A placeholder such as `KEY=VALUE` stays whole, so that no part of it is offered. */
 function wordsOf(words: readonly string[]): string[] {
-  return words.flatMap((word) => (/^['"]/.test(word) ? word : word.split(/(?<==)(?=[^=]+$)/)));
+  const isWhole = (word: string) =>
+    /^['"]/.test(word) || word.slice(beforePlaceholder(word)?.length ?? Infinity).includes('=');
+  return words.flatMap((word) => (isWhole(word) ? word : word.split(/(?<==)(?=[^=]+$)/)));
 }
 
 /** @returns the words of each command in the line, without those that only filter its output */

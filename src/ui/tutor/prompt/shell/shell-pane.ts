@@ -185,7 +185,8 @@ export class ShellPane {
       const { terminal } = pane;
       const { candidates = [], from = 0 } = (await pane.#completeInTime(line, line.length)) ?? {};
       const completions = candidates.map((candidate) => candidate.slice(line.length - from));
-      const words = choicesAfter(line, { commands, completions, lastOutput: terminal.lastOutput ?? '' });
+      const { lastOutput = '', place } = terminal;
+      const words = choicesAfter(line, { commands, completions, lastOutput, place });
       pane.#replaceLine(line);
       terminal.choices = { line, words };
       pane.#handleTypedAhead();

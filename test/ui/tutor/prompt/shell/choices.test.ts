@@ -1,5 +1,6 @@
 /** The words on offer after a half-composed line. `composing.test.ts` tries them on real lessons. */
 import { expect, test } from 'vitest';
+import { laptopPlace } from '../../../../../src/shell/laptop/terminals/place.ts';
 import { choicesAfter, withWord } from '../../../../../src/ui/tutor/prompt/shell/composing.ts';
 
 const commands = [
@@ -31,6 +32,25 @@ test.each([
   ['ssh cp-1 crictl stop ', ['a.yaml'], '12ab'],
 ])('after %j, with the completions %j, the choices are %j', (line, completions, choices) => {
   expect(choicesAfter(line, { commands, completions, lastOutput: 'ID  NAME\n12ab  web\n' }).join(' ')).toBe(choices);
+});
+
+test.each([
+  ['a container', { kind: 'container' }, '', 'exit ls'],
+  ['a container', { kind: 'container' }, 'ls ', '/data'],
+  ['a node', { ...laptopPlace, host: 'cp-1', isNested: true }, '', 'crictl exit kubectl'],
+] as const)('in %s, the choices are the commands that work there, and the way out', (_, place, line, choices) => {
+  const all = [...commands, 'kubectl exec -it POD -- sh', 'kubectl exec web -- ls /data'];
+  expect(choicesAfter(line, { commands: all, completions: [], lastOutput: '', place }).join(' ')).toBe(choices);
+});
+
+test.each([
+  ['kubectl set image deployment/menu ', 'CONTENEDOR=IMAGEN', 'menu=cafe/menu:2.0', 'menu='],
+  ['kubectl create configmap hours ', '--from-literal=KEY=VALUE', '--from-literal=OPEN=8:00', '--from-literal=OPEN='],
+  ['kubectl create ingress web ', "--rule='HOST/*=SERVICE:PORT'", '--class=nginx', '--class='],
+  ['kubectl taint node node-1 ', 'KEY:EFFECT', 'gpu:NoSchedule', 'gpu:NoSchedule'],
+])('after %j, no part of the placeholder %s is offered', (line, placeholder, real, choice) => {
+  const sources = { commands: [line + placeholder, line + real], completions: [], lastOutput: '' };
+  expect(choicesAfter(line, sources)).toEqual([choice]);
 });
 
 test('a space follows a chosen word, unless its value is still to come', () => {
