@@ -140,12 +140,12 @@ it('a phone leaves out the buttons of workloads before it leaves out workloads',
 });
 
 /** @param calls  pairs of a calling and a called tier */
-function application(names: readonly string[], calls: readonly (readonly [number, number])[]) {
+function application(names: readonly string[], calls: readonly (readonly [number, number])[], room = rooms.laptop) {
   const tiers = names.map((name) =>
     tier({ services: [thing('service', 'Service', name)], owners: [owner('Deployment', name, [pod(name)])] }),
   );
   const links = calls.map(([from, to]) => link('traffic', tiers[from]!.owners[0]!, tiers[to]!.services[0]!));
-  return { tiers, drawing: drawByOwner(byOwner([group(tiers)], { links }), rooms.laptop) };
+  return { tiers, drawing: drawByOwner(byOwner([group(tiers)], { links }), room) };
 }
 
 it('twelve tiers stand in rows below their callers, with a wire for each call', () => {
@@ -155,6 +155,41 @@ it('twelve tiers stand in rows below their callers, with a wire for each call', 
   const tops = tiers.map(({ owners }) => drawing.shapes.find(({ key }) => key === owners[0]!.key)?.y ?? NaN);
   expect(calls.filter(([from, to]) => !(tops[from]! < tops[to]!))).toEqual([]);
   expect(drawing.wires.filter(({ kind }) => kind === 'request')).toHaveLength(calls.length);
+});
+
+it.each(Object.entries(rooms))('in the room of a %s, each Service and workload is drawn or counted', (_, room) => {
+  const { drawing } = application(
+    [...'abcdefghijkl'].map((letter) => `${letter}-service`),
+    [],
+    room,
+  );
+  const drawn = drawing.shapes.filter(({ key, looks }) => /a-(owner|service)/.test(looks) && !key.startsWith('frame'));
+  const counted = drawing.shapes.find(({ key }) => key === 'left out')?.labels[0]?.text ?? '';
+  expect(drawn.length + Number(/\d+/.exec(counted)?.[0] ?? 0)).toBe(24);
+});
+
+it('no wire passes behind a card that it does not touch', () => {
+  const names = [...'abcdefghijkl'].map((letter) => `${letter}-service`);
+  const { drawing } = application(
+    names,
+    names.slice(1).map((_, index) => [0, index + 1] as const),
+  );
+  const cards = drawing.shapes.filter(({ kind }) => kind === 'card' || kind === 'capsule');
+  const crossings = drawing.wires.flatMap(({ key = '', kind, path }) => {
+    const corners = [...path.matchAll(/([\d.-]+) ([\d.-]+)/g)].map(([, x, y]) => ({ x: Number(x), y: Number(y) }));
+    const legs = corners.slice(1).map(({ x, y }, at) => {
+      const { x: fromX, y: fromY } = corners[at]!;
+      return {
+        x: Math.min(x, fromX),
+        y: Math.min(y, fromY),
+        width: Math.abs(x - fromX) + 1,
+        height: Math.abs(y - fromY) + 1,
+      };
+    });
+    const others = cards.filter((card) => kind === 'request' && !key.includes(card.key));
+    return others.filter((card) => legs.some((leg) => overlap(leg, card))).map((card) => `${key} behind ${card.key}`);
+  });
+  expect(crossings).toEqual([]);
 });
 
 it('a call to the tier after the next passes above the Service between them', () => {

@@ -8,6 +8,7 @@ import { type Drawing, type Shape, type Size, stateWords, type Wire } from '../.
 import type { DrawingRoom } from '../room.ts';
 import type { Context } from '../shapes/context.ts';
 import { type Choice, drawingOf, type Fitted, fitScene, type Layout } from '../shapes/fit.ts';
+import { withLeftOut } from '../shapes/left-out.ts';
 import { flow, loose, type Piece, row, space, stack, text } from '../shapes/piece.ts';
 import { shapeAt, wiringOf } from '../shapes/wires.ts';
 import { fontsOf, type NodeContext } from './form.ts';
@@ -74,8 +75,15 @@ function stageChoices(scene: ByNodeScene, { height, width }: DrawingRoom): Choic
 
 /** Only the smaller pods come with the shorter forms, so a large room shows everything. */
 function firstThatFits(context: Context, scene: ByNodeScene, room: Size, isLarge: boolean): Piece {
-  const pieceIn = (form: NodeContext['form']) =>
-    withObjects({ ...context, form, isLarge, fonts: fontsOf(context, isLarge, room.width) }, scene, room.width);
+  const pieceIn = (form: NodeContext['form']) => {
+    const piece = withObjects(
+      { ...context, form, isLarge, fonts: fontsOf(context, isLarge, room.width) },
+      scene,
+      room.width,
+    );
+    const left = [...scene.objects, ...scene.entrances.flat()].filter(({ key }) => !shapeAt(piece.shapes, key));
+    return withLeftOut(piece, left.length + (scene.furtherCount ?? 0), scene.language);
+  };
   const fits = ({ height, width }: Piece) => width <= room.width && height <= room.height;
   if (!context.isTight || context.level.isSpare) return pieceIn('whole');
   // If the shortest form does not fit, no other does.

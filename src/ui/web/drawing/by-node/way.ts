@@ -41,21 +41,18 @@ export function wayPiece(context: NodeContext, scene: ByNodeScene, width: number
   return stack([hasStrip ? wideStripPiece(context, first, width) : nothing, within(way, { height })], isTight ? 6 : 12);
 }
 
-export function objectsPiece(
-  context: NodeContext,
-  { askedDetails, furtherCount = 0, language, objects }: ByNodeScene,
-  width: number,
-): Piece {
+export function objectsPiece(context: NodeContext, { askedDetails, objects }: ByNodeScene, width: number): Piece {
   // The gauges of the nodes need these rows.
   if (context.form === 'least' && askedDetails.includes('resource')) return nothing;
   const shown =
     context.form === 'least'
       ? objects.filter(({ key }) => isPointedAt(context, key)).slice(0, 1)
       : objects.slice(0, mostObjects[context.form]);
-  const left = objects.length - shown.length + furtherCount;
-  const more =
-    left > 0 && shown.length > 0 ? loose('more objects', text(pageSceneWords[language].more(left), 'text')) : nothing;
-  return flow([...shown.map((thing) => cardPiece(context, thing)), more], width, [8, 6]);
+  return flow(
+    shown.map((thing) => cardPiece(context, thing)),
+    width,
+    [8, 6],
+  );
 }
 
 /** Its strip has the results, so it only says why it is silent. */

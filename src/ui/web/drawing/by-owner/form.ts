@@ -7,6 +7,8 @@ export interface Form {
   readonly owners: 'boxes' | 'lines' | 'nested';
   /** The tiers stand side by side, or one below the other on the right of their Services, or in rows below their callers. */
   readonly tiers: 'across' | 'down' | 'layers';
+  /** In layers, a workload stands for its Services, unless they are in trouble. */
+  readonly omitsServices?: true;
 }
 
 export interface OwnerContext extends Context {
@@ -18,7 +20,8 @@ export interface OwnerContext extends Context {
 export function formsOf({ isTight, level }: Context): Form[] {
   const across = (owners: Form['owners']) => ({ owners, tiers: 'across' }) as const;
   const down: Form = { owners: 'lines', tiers: 'down' };
-  if (level.pods !== 'names') return [across('lines'), { owners: 'lines', tiers: 'layers' }, down];
+  const layers: Form = { owners: 'lines', tiers: 'layers' };
+  if (level.pods !== 'names') return [across('lines'), layers, { ...layers, omitsServices: true }, down];
   if (!isTight) return [across('nested')];
   return [across('nested'), across('boxes'), ...(level.details.length === 0 ? [down] : [])];
 }

@@ -2,10 +2,10 @@
 import { allPodsOf } from '../../../pictures/scene/by-owner/members.ts';
 import type { ByOwnerScene, Group, Tier } from '../../../pictures/scene/cluster-scene.ts';
 import type { Size } from '../../frame/drawing.ts';
-import { pageSceneWords } from '../../words/scene-words.ts';
 import { type BoxOptions, boxPiece, marginOf } from '../shapes/card.ts';
 import type { Context } from '../shapes/context.ts';
-import { flow, loose, nothing, type Piece, row, space, stack, text } from '../shapes/piece.ts';
+import { withLeftOut } from '../shapes/left-out.ts';
+import { flow, nothing, type Piece, row, space, stack } from '../shapes/piece.ts';
 import { visitorPiece } from '../shapes/visitor.ts';
 import { applicationPiece } from './application.ts';
 import { type Form, formsOf, type OwnerContext } from './form.ts';
@@ -19,7 +19,7 @@ const fewPods = 8;
 const fewTiers = 4;
 
 /**
- * @param groups  some of the scene. The tiers that are left out are counted
+ * @param groups  some of the scene. The things that are left out are counted
  * @returns       the first arrangement that fits, or else a piece that is too large
  */
 export function groupsPiece(context: Context, groups: readonly Group[], scene: ByOwnerScene, room: Size): Piece {
@@ -31,12 +31,25 @@ export function groupsPiece(context: Context, groups: readonly Group[], scene: B
     for (const form of formsOf(context).filter((each) => shown === last || mayFit(context, shown, each, room)))
       for (let columns = 1; columns <= Math.min(shown.length, mostColumns); columns++) {
         piece = inColumns({ ...context, scene, form }, shown, columns, room);
-        const left = tiersIn(scene.groups) - tiersIn(shown);
-        const more = left > 0 ? text(pageSceneWords[context.scene.language].more(left), 'text') : nothing;
-        piece = stack([piece, loose('more tiers', more)], 2);
+        piece = withLeftOut(piece, leftOutOf(scene, shown, piece), scene.language);
         if (piece.width <= room.width && piece.height <= room.height) return piece;
       }
   return piece;
+}
+
+/** A workload counts as one thing with all that it owns. Pods without an owner may be drawn as a number, so only those of a tier that is not shown count. */
+function leftOutOf({ groups }: ByOwnerScene, shown: readonly Group[], { shapes }: Piece): number {
+  const drawn = new Set(shapes.map(({ key }) => key));
+  const tiers = groups.flatMap((group) => group.tiers);
+  const things = [
+    ...groups.flatMap(({ entrance }) => entrance),
+    ...tiers.flatMap(({ chains, owners, services, sources, wall }) =>
+      [services, sources, owners, chains.flat(), wall ?? []].flat(),
+    ),
+  ];
+  const shownPods = shown.flatMap((group) => group.tiers.map(({ pods }) => pods));
+  const pods = tiers.reduce((sum, tier) => sum + (shownPods.includes(tier.pods) ? 0 : tier.pods.total), 0);
+  return pods + things.filter(({ key }) => !drawn.has(key)).length;
 }
 
 /** Saves laying out a large scene in every form, several times a second. */

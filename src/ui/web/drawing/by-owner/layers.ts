@@ -9,10 +9,11 @@ import { tierPiece } from './tier.ts';
 /** The room for the wires between two rows. */
 const drop = 30;
 
-/** A workload stands for its Services, unless they are in trouble. @param start  the visitors and the entrance */
+/** @param start  the visitors and the entrance */
 export function layersPiece(context: OwnerContext, start: Piece, tiers: readonly Tier[], width: number): Piece {
   const pieceOf = (tier: Tier) => {
-    const services = tier.services.filter((service) => tier.owners.length === 0 || isTrouble(service));
+    const hasStandIn = context.form.omitsServices && tier.owners.length > 0;
+    const services = tier.services.filter((service) => !hasStandIn || isTrouble(service));
     return row([...services.map((service) => cardPiece(context, service)), tierPiece(context, tier, width, false)], 20);
   };
   const rows = layersOf(tiers, context.scene.links).map((layer) => flow(layer.map(pieceOf), width, [8, 10]));

@@ -7,7 +7,7 @@ import { boxPiece, marginOf, titlePiece } from '../shapes/card.ts';
 import { type Context, hueOf, outlineOf } from '../shapes/context.ts';
 import { controlsPiece } from '../shapes/controls.ts';
 import { detailsPiece } from '../shapes/details.ts';
-import { enclosed, type Piece, padded, paragraph, row, stack, text, within } from '../shapes/piece.ts';
+import { enclosed, flow, type Piece, padded, paragraph, row, stack, text, within } from '../shapes/piece.ts';
 import { podsPiece, roomForPods } from '../shapes/pod.ts';
 import type { OwnerContext } from './form.ts';
 
@@ -27,7 +27,7 @@ export function ownerPiece(context: OwnerContext, owner: Owner, room: OwnerRoom)
   const content =
     context.form.owners === 'nested' && isNested(owner, context.scene)
       ? stack([innerOwners(context, owner.owners, inner), podsPiece(context, owner.key, owner.pods, inner.most)], 8)
-      : allPods(context, owner, inner);
+      : stack([allPods(context, owner, inner), innerNames(context, owner, inner.most)], 0);
   const corner = row([countPiece(context, owner), controlsPiece(context, owner)], 14);
   const most = inner.most - corner.width - 12;
   const title = stack([titlePiece(context, owner, most, 0), ownDetails(context, owner, most)], 2, 0);
@@ -61,6 +61,15 @@ function allPods(context: Context, owner: Owner, { isListed, most }: OwnerRoom):
     podsPiece(context, owner.key, allPodsOf(owner), most, { isListed }),
     isListed ? {} : roomForPods(context),
   );
+}
+
+/** Without room for their boxes, the ReplicaSets are named below the pods, each in the hue of its own. */
+function innerNames({ scene }: OwnerContext, owner: Owner, most: number): Piece {
+  const named = isNested(owner, scene) ? owner.owners.filter(({ revision }) => revision) : [];
+  const names = named.map(({ kind, revision }) =>
+    text(`${kind} #${revision?.number}`, 'text', { looks: `strong ${hueOf(revision)}` }),
+  );
+  return flow(names, most, [14, 0]);
 }
 
 /** They stand side by side, have one height, and share the spare width. */

@@ -21,6 +21,7 @@ import {
 } from '../../frame/drawing.ts';
 import { frameKeyOf } from './card.ts';
 import type { Context } from './context.ts';
+import { detourOf, pointsOfCurve } from './detour.ts';
 import { enclosed, placed, text, within } from './piece.ts';
 
 export interface Wiring {
@@ -36,6 +37,8 @@ interface Route {
   readonly middle: Point;
   /** The last two points. */
   readonly tip: readonly [Point, Point];
+  /** Set if the path is one curve. */
+  readonly ends?: readonly [Point, Point];
 }
 
 export const signSize = 16;
@@ -142,8 +145,12 @@ function routeOf(from: Shape, to: Shape, shapes: readonly Shape[]): Route | unde
   const isPodEnd = from.kind === 'pod' || to.kind === 'pod';
   const isStacked = bottomEdge(from) + 8 <= to.y || bottomEdge(to) + 8 <= from.y;
   const isFanned = from.kind === 'capsule' || !isPodEnd;
-  if (isStacked && (across < 16 || (isFanned && from.y < to.y))) return verticalRoute(from, to, shapes);
-  return across > 0 ? sidewaysRoute(from, to, shapes) : undefined;
+  const isVertical = isStacked && (across < 16 || (isFanned && from.y < to.y));
+  if (!isVertical && across <= 0) return undefined;
+  const route = (isVertical ? verticalRoute : sidewaysRoute)(from, to, shapes);
+  const way = route.ends && !isPodEnd && detourOf(pointsOfCurve(...route.ends, isVertical), from, to, shapes);
+  const [before, end] = way ? way.slice(-2) : [];
+  return way && before && end ? { path: pathOf(way, 5), middle: before, tip: [before, end] } : route;
 }
 
 /** Wires leave a card side by side, each on the side of its other end. */
@@ -160,7 +167,12 @@ function verticalRoute(from: Shape, to: Shape, shapes: readonly Shape[]): Route 
   if (node && node.y > start[1]) return routeIntoNode(start, node, bodyOf(to), shapes);
   // Halfway along a flat wire, the sign would stand on another node or pod.
   const isFlat = to.kind === 'pod' && Math.abs(end[0] - start[0]) > 2 * Math.abs(end[1] - start[1]);
-  return { path: curve(start, end, true), middle: isFlat ? end : halfway(start, end), tip: [[end[0], start[1]], end] };
+  return {
+    path: curve(start, end, true),
+    middle: isFlat ? end : halfway(start, end),
+    tip: [[end[0], start[1]], end],
+    ends: [start, end],
+  };
 }
 
 /** A wire enters a node from above, so that it crosses no other. It passes on the right of the node's name, and turns to its pod below that. */
@@ -185,7 +197,12 @@ function sidewaysRoute(from: Shape, to: Shape, shapes: readonly Shape[]): Route 
   const [fromLane, toLane] = [laneOf(from, shapes), laneOf(to, shapes)];
   if (toLane !== undefined) return laneRoute(start, to, toLane, false);
   if (fromLane !== undefined) return laneRoute(end, from, fromLane, true);
-  return { path: curve(start, end, false), middle: halfway(start, end), tip: [[start[0], end[1]], end] };
+  return {
+    path: curve(start, end, false),
+    middle: halfway(start, end),
+    tip: [[start[0], end[1]], end],
+    ends: [start, end],
+  };
 }
 
 /** A pod in a list has its details on its right, so a wire meets their end. */
