@@ -101,7 +101,7 @@ inBrowser('a lesson is solved with taps alone, and cause and effect share the sc
   await learner.taps('Ejecutar: kubectl scale');
   await learner.sees('✓ Resuelto');
   await learner.sees('3/3');
-  for (const part of ['.reading', '.sc-scene', '.goals', '.printed:last-child', '.prompt', '.work > .buttons']) {
+  for (const part of ['.reading', '.sc-scene', '.goals', '.output', '.remarks', '.prompt', '.work > .buttons']) {
     const { y, height } = (await learner.page.locator(part).boundingBox())!;
     expect([part, y >= 0 && height > 20 && y + height <= 844]).toEqual([part, true]);
   }

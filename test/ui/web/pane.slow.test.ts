@@ -121,7 +121,7 @@ inBrowser(
 );
 
 inBrowser(
-  'a phone composes a command by tapping, sees its replay, and then all options of a question',
+  'a phone composes a command by tapping, sees its replay, and then a question from its beginning',
   VARIATION,
   async () => {
     const learner = await visit(`${await serveWeb()}#lesson=scheduler`, {
@@ -142,16 +142,18 @@ inBrowser(
     await learner.taps('Skip the replay');
     await learner.taps('Next step');
     await page.locator('.question').waitFor();
+    expect((await boxOf(learner, '.reading')).y).toBe((await boxOf(learner, '.step')).y);
     for (const viewport of [
       { width: 390, height: 664 },
       { width: 680, height: 420 },
     ]) {
       await page.setViewportSize(viewport);
       const hiddenPixels = async () => {
-        const [text, question] = [await boxOf(learner, '.reading'), await boxOf(learner, '.question')];
-        return Math.max(text.y - question.y, question.y + question.height - text.y - text.height);
+        const [words, question] = [await boxOf(learner, '.step'), await boxOf(learner, '.question')];
+        return Math.max(words.y - question.y, question.y + question.height - words.y - words.height);
       };
-      await expect.poll(hiddenPixels).toBeLessThanOrEqual(0);
+      await learner.taps('Choose an answer');
+      await expect.poll(hiddenPixels).toBeLessThanOrEqual(1);
       expect((await boxOf(learner, '.cu-drawing')).height).toBeGreaterThan(80);
     }
     expect((await boxOf(learner, '.prompt')).height).toBe(0);

@@ -1,6 +1,7 @@
 /** Lessons on a low phone in Spanish, whose texts are the longest, in a real Chromium. */
 
 import { expect } from 'vitest';
+import { OPENERS } from '../../../src/lessons/format/lesson/course.ts';
 import { inBrowser, inStorage, phone, serveWeb, sharedBrowser, smallestPrint, type Visitor } from './browser.ts';
 
 const visit = sharedBrowser();
@@ -56,8 +57,15 @@ for (const link of ['scheduler&step=2', 'pod-network'])
   inBrowser(`beside a question, the close-up of ${link} drops details and keeps its print`, async () => {
     const learner = await open(link);
     await learner.page.setViewportSize({ width, height: 664 });
-    await learner.page.locator('.work[data-asking] .cu-room').waitFor();
+    await learner.page.locator('.work:has(.question) .cu-room').waitFor();
     await expect.poll(() => smallestPrint(learner)).toBeGreaterThanOrEqual(11);
+  });
+
+for (const lesson of OPENERS)
+  inBrowser(`the close-up of ${lesson} has no print below 10 px on a low phone`, async () => {
+    const learner = await open(lesson);
+    await learner.page.setViewportSize({ width, height: 664 });
+    await expect.poll(() => smallestPrint(learner)).toBeGreaterThanOrEqual(10);
   });
 
 inBrowser(
@@ -98,26 +106,28 @@ inBrowser('a scene leaves room for the task, and the first page then begins with
   await learner.taps('Ejecutar: kubectl get pods');
   await learner.taps('Paso siguiente');
   await learner.sees('Consigue que');
-  await expect.poll(() => cutTexts(learner, '.reading, .task')).toEqual([]);
+  await expect.poll(() => cutTexts(learner, '.step')).toEqual([]);
 
   await learner.taps('Inicio');
   await learner.sees('Continuar');
   expect((await boxOf(learner, '.pitch .highlighted')).y).toBeLessThan(300);
 });
 
-inBrowser('the output of an earlier question leaves a statechart its size', async () => {
+inBrowser('a statechart keeps its size through output, a verdict and a question', async () => {
   const learner = await open('impatient-probe');
   const { page } = learner;
   await page.setViewportSize({ width, height: 844 });
+  await expect.poll(async () => (await boxOf(learner, '.pane')).height).toBe(width);
+  const before = await boxOf(learner, '.pane');
   await learner.taps('Ejecutar: kubectl logs');
   await page.locator('.option').first().tap();
   await learner.taps('Paso siguiente');
   await learner.taps('Ejecutar: kubectl events');
-  await page.locator('.output .verdict').waitFor();
+  await page.locator('.remarks .verdict').first().waitFor();
+  expect(await boxOf(learner, '.pane')).toEqual(before);
   await learner.taps('Paso siguiente');
-  await page.locator('.work[data-asking]').waitFor();
-  await expect.poll(async () => (await boxOf(learner, '.output')).height).toBeLessThan(100);
-  expect((await boxOf(learner, '.pane')).height).toBeGreaterThan(330);
+  await page.locator('.question').waitFor();
+  expect(await boxOf(learner, '.pane')).toEqual(before);
 });
 
 inBrowser('beside the editor, only the files of the text can be tapped, because the shell is hidden', async () => {

@@ -1,6 +1,7 @@
 /** The rows of a step's task: its question and its goals. */
 
 import type { Action } from '../../tutor/app/views/action.ts';
+import { openGoals } from '../../tutor/modes/lesson/open-goals.ts';
 import { goalSigns } from '../../tutor/modes/lesson/step-markdown.ts';
 import { statusOf, usualQuestion } from '../../tutor/modes/lesson/to-do.ts';
 import { splitQuestion } from '../../tutor/modes/lesson/view/sentences.ts';
@@ -65,17 +66,6 @@ function numberedRows(
       return hanging(`${sign} ${theme.paint('key', how)}  `, text, width, theme, click);
     }),
   ];
-}
-
-/**
- * A goal that is met, or that has been true from the start, needs no attention.
- * One whose long check is under way comes first, and one that time alone will meet comes last.
- */
-export function openGoals({ lesson }: TerminalModel): GoalView[] {
-  const needsWork = ({ comesInSeconds, state }: GoalView) => state === 'open' && comesInSeconds === undefined;
-  const open = (lesson?.goals ?? []).filter(({ state }) => state === 'open' || state === 'holding');
-  const checked = open.filter(({ checkedPercent }) => checkedPercent !== undefined);
-  return [...new Set([...checked, ...open.filter(needsWork), ...open])];
 }
 
 /** A goal is an aim, and the first open one also has its finding. If there are too many, the open ones are shown and the others counted. */

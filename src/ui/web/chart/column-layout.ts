@@ -23,10 +23,16 @@ import {
 const laneWidth = 14;
 /** From the left edge of the states to the line below them, and from there to the labels. */
 const indent = { spine: 22, label: 12 };
-const arrowPadding = 12;
+/** A phone has low rows, so that the chart is not scaled to small print. */
+const narrowBelow = 520;
+const rowSizes = {
+  usual: { stateHeight: nameHeight, arrowPadding: 12 },
+  low: { stateHeight: 24, arrowPadding: 4 },
+};
 
 export function columnLayout(chart: Drawn, room: number): ChartLayout {
   const { rows, lanes } = columnOf(chart);
+  const { arrowPadding, stateHeight } = room < narrowBelow ? rowSizes.low : rowSizes.usual;
   const tokens = keyedTokens(chart);
   const left = margin + (lanes === 0 ? 0 : lanes * laneWidth + 8);
   const spine = left + indent.spine;
@@ -43,7 +49,7 @@ export function columnLayout(chart: Drawn, room: number): ChartLayout {
     const tokenRows =
       row.kind === 'state' ? Math.ceil(Math.min(mostTokens, tokensIn(chart, row.state).length) / across) : 0;
     const height =
-      row.kind === 'state' ? Math.max(nameHeight, tokenRows * slot.height) : lines.length * lineHeight + arrowPadding;
+      row.kind === 'state' ? Math.max(stateHeight, tokenRows * slot.height) : lines.length * lineHeight + arrowPadding;
     // Without an arrow from the row above, a state needs its own distance.
     const above = rows[index - 1];
     if (row.kind === 'state' && above && (above.kind === 'state' || above.lane !== undefined)) y += 8;

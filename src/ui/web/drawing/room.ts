@@ -9,6 +9,8 @@ export interface DrawingRoom {
   readonly height?: number | undefined;
   /** The drawing is for a talk. */
   readonly isLarge?: boolean | undefined;
+  /** The sentence of a story's hop is said above the prompt, so the drawing only lights its thing. */
+  readonly isStory?: boolean | undefined;
   readonly controls?: readonly PictureControl[] | undefined;
   /** Without it nothing travels. */
   readonly traffic?: TrafficView | undefined;

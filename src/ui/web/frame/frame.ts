@@ -54,6 +54,8 @@ export interface Frame {
   /** The images of a talk's slide. They are large, so they are a part of their own. */
   readonly images?: readonly Rich[] | undefined;
   readonly output?: readonly OutputBlock[] | undefined;
+  /** The tutor's latest notes. They stand above the prompt, and not in `output`. */
+  readonly remarks?: readonly OutputBlock[] | undefined;
   readonly prompt?: Prompt | undefined;
   /** In a low embed, this takes the place of the text, the output and the prompt. */
   readonly glance?: Glance | undefined;
@@ -167,7 +169,7 @@ export interface Work {
   /** What was changed in the cluster before the trouble began. */
   readonly changes?: readonly Rich[];
   readonly goals?: readonly Goal[];
-  /** Success, or why a fix does not count. */
+  /** Success, or why a fix does not count. They stand above the prompt. */
   readonly verdicts?: readonly Verdict[];
   /** The open task cannot be solved by tapping. */
   readonly needsKeyboard?: boolean;
@@ -175,11 +177,9 @@ export interface Work {
   readonly isZoomed?: boolean;
   /** The lesson teaches with its picture, so the shell is small. */
   readonly isPictureFirst?: boolean;
-  /** False once the learner has gone on to another text. A phone then folds the shell to its prompt. */
-  readonly hasNewOutput?: boolean;
   readonly isReplaying?: boolean;
-  /** The last step explains the lesson, so on a phone its text comes before the picture. */
-  readonly isDebrief?: boolean;
+  /** The slider of a story, whose sentences are remarks. */
+  readonly story?: CaptionBlock | undefined;
 }
 
 /** The row below the picture of a low embed. */
@@ -250,8 +250,6 @@ export interface Question {
   readonly options: readonly Option[];
   /** Answering it is the next thing to do. */
   readonly isDue: boolean;
-  /** An option is chosen, and a later step shows whether it is right. */
-  readonly isBetPlaced?: boolean;
 }
 
 export interface Option {

@@ -13,6 +13,7 @@ export interface SceneBlock {
   readonly room: {
     readonly controls?: readonly PictureControl[];
     readonly isLarge?: boolean;
+    readonly isStory?: boolean;
     readonly traffic?: TrafficView | undefined;
   };
   /** Says that the scene is a trial's. */
@@ -23,10 +24,10 @@ export interface SceneBlock {
   readonly link?: Button | undefined;
 }
 
-/** Stands below a close-up or a statechart, and below the scene of a story. */
+/** Stands below a close-up or a statechart. That of a story stands above the prompt. */
 export interface CaptionBlock extends Caption {
   readonly kind: 'caption';
-  /** The scene has the hop's sentence already. */
+  /** The hop's sentence is the remark above it. */
   readonly isStory?: boolean;
 }
 

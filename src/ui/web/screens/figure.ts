@@ -11,7 +11,7 @@ import type { TrialView } from '../../tutor/modes/project/project-view.ts';
 import { chartBlock } from '../chart/blocks.ts';
 import type { Button } from '../frame/controls.ts';
 import type { Block } from '../frame/frame.ts';
-import type { CloseUpBlock } from '../frame/picture-blocks.ts';
+import type { CaptionBlock, CloseUpBlock } from '../frame/picture-blocks.ts';
 import { element } from '../frame/rich.ts';
 import { commandButton, type PageModel, widePixels } from './parts.ts';
 
@@ -33,14 +33,19 @@ export function figureOf(model: PageModel): Block[] {
   const scene = (trial?.drawings ?? cluster).scene(state.language, isSwitched);
   if (scene.kind === 'empty' && policy.withholdsScene && lesson && !lesson.isSolved && !lesson.isFinished)
     return [{ kind: 'text', text: [element('small', paneWords[state.language].withheld)] }];
-  const options = { controls: offeredControls(model), link: switchButton(scene, model), trial };
-  return [...sceneBlocks(model, scene, options), ...storyCaption(model)];
+  const options = {
+    controls: offeredControls(model),
+    link: switchButton(scene, model),
+    trial,
+    isStory: storyCaption(model) !== undefined,
+  };
+  return sceneBlocks(model, scene, options);
 }
 
-function storyCaption({ cluster, state: { language } }: PageModel): Block[] {
+export function storyCaption({ cluster, state: { language } }: PageModel): CaptionBlock | undefined {
   const hop = cluster.slowly?.shownKind === 'story' ? cluster.traffic().replayed : undefined;
   const replayed = hop && { index: hop.index, count: hop.count, sentence: hop.sentence };
-  return replayed ? [{ kind: 'caption', language, notes: [], visits: [], replayed, isStory: true }] : [];
+  return replayed && { kind: 'caption', language, notes: [], visits: [], replayed, isStory: true };
 }
 
 function switchButton({ kind }: Scene, { state }: PageModel): Button {
@@ -57,6 +62,7 @@ function widthOf({ pixels, screen }: PageModel): number {
 interface SceneOptions {
   readonly controls?: readonly PictureControl[];
   readonly link?: Button;
+  readonly isStory?: boolean;
   /** Set if the scene is a trial's. */
   readonly trial?: TrialView | undefined;
 }
@@ -64,7 +70,7 @@ interface SceneOptions {
 export function sceneBlocks(
   model: PageModel,
   scene: Scene,
-  { controls = [], link, trial }: SceneOptions = {},
+  { controls = [], isStory = false, link, trial }: SceneOptions = {},
 ): Block[] {
   const description = describeScene(scene).join(' ');
   const width = widthOf(model);
@@ -74,7 +80,7 @@ export function sceneBlocks(
     case 'byOwner':
     case 'byNode': {
       const traffic = trial || scene.kind === 'byOwner' ? undefined : model.cluster.traffic();
-      return [{ kind: 'scene', scene, room: { controls, traffic }, description, link, heading }];
+      return [{ kind: 'scene', scene, room: { controls, isStory, traffic }, description, link, heading }];
     }
     case 'closeUp':
       return closeUpFigure(scene, controls, heading);

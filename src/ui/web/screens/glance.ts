@@ -9,12 +9,15 @@ import type { PageModel } from './parts.ts';
 /** @returns the parts that differ from the whole lesson's frame. No key and no hidden prompt may leave the step */
 export function glanceFrame(frame: Frame, model: PageModel): Partial<Frame> {
   const { figure, view, work } = frame;
+  const drawn = figure && work?.story ? [...figure, { ...work.story, isStory: false }] : figure;
   return {
     glance: glanceOf(frame, model),
-    figure: figure?.length === 0 && work ? [{ kind: 'text', text: work.text }] : figure,
+    figure: figure?.length === 0 && work ? [{ kind: 'text', text: work.text }] : drawn,
     keys: view ? ['esc'] : [],
     status: '',
+    work: work && { ...work, story: undefined, verdicts: [] },
     output: undefined,
+    remarks: undefined,
     prompt: undefined,
   };
 }

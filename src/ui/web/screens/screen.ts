@@ -18,7 +18,7 @@ import { clockOf, paneOf, viewBesideShell, viewOf } from './pane/pane.ts';
 import type { PageModel } from './parts.ts';
 import { previewFrame } from './preview.ts';
 import { sheetOf } from './sheets.ts';
-import { outputOf, promptOf } from './shell.ts';
+import { commandsAndOutputOf, promptOf, remarksOf } from './shell.ts';
 import { followedTalkOf, talkOf } from './talk.ts';
 import { workOf } from './work.ts';
 
@@ -32,6 +32,7 @@ const noScreen = {
   figure: undefined,
   images: undefined,
   output: undefined,
+  remarks: undefined,
   prompt: undefined,
 };
 
@@ -105,7 +106,8 @@ function screenOf(
         pane: hasPane ? paneOf(model) : undefined,
         view,
         figure: view ? undefined : figureOf(model),
-        output: outputOf(model),
+        output: commandsAndOutputOf(model),
+        remarks: remarksOf(model),
         prompt: shell && promptOf(shell, model),
       };
     }

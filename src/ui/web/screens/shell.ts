@@ -1,4 +1,4 @@
-/** The shell's output and its prompt. */
+/** The shell's output, the remark above its prompt, and the prompt. */
 
 import { laptopPrompt } from '../../../shell/laptop/prompt/laptop-prompt.ts';
 import { isAtShell, isOutermost } from '../../../shell/laptop/terminals/place.ts';
@@ -11,6 +11,7 @@ import { bigScreenLinesOf } from '../../tutor/modes/talk/big-screen/big-screen-o
 import { withoutLastWord, withWord } from '../../tutor/prompt/shell/composing.ts';
 import { replaceWord, searchResult } from '../../tutor/prompt/shell/line-editor.ts';
 import { continuationAt } from '../../tutor/prompt/shell/long-commands.ts';
+import { remarksInSight } from '../../tutor/prompt/shell/remarks.ts';
 import type { Note } from '../../tutor/prompt/shell/scrollback.ts';
 import type { ShellPane, TerminalState } from '../../tutor/prompt/shell/shell-pane.ts';
 import { columnsOf, neutralise, withoutColours } from '../../words/line.ts';
@@ -30,8 +31,27 @@ const news = { name: '┌ ', line: '│' };
 const noteBlocks = new WeakMap<Note, OutputBlock>();
 const noOutput: OutputBlock[] = [];
 const lastOutput = memoizeLast<OutputBlock[]>();
+const lastRemarks = memoizeLast<OutputBlock[]>();
 
-/** @returns the same array until the output has changed */
+export function remarksOf({ terminal }: ViewModel): OutputBlock[] {
+  const notes = terminal ? remarksInSight(terminal.scrollback) : [];
+  return lastRemarks([notes.length, notes[0], notes.at(-1)], () => notes.map(noteBlock));
+}
+
+/** Only the enlarged shell has the earlier remarks, between the commands to which they belong. */
+export function commandsAndOutputOf(model: ViewModel): OutputBlock[] {
+  const { state, terminal } = model;
+  if (!terminal || hidesOldOutput(model)) return noOutput;
+  const { lines, revision } = terminal.scrollback;
+  const query = state.find.filters.shell ?? '';
+  const inSight = remarksInSight(terminal.scrollback);
+  const isShown = (line: Note | string) => typeof line === 'string' || (state.isZoomed && !inSight.includes(line));
+  return lastOutput([terminal, revision, lines.length, query, state.isZoomed, inSight[0]], () =>
+    blocksOf(lines.filter(isShown), query),
+  );
+}
+
+/** A talk has its notes between the commands. @returns the same array until the output has changed */
 export function outputOf(model: ViewModel, firstLine = 0): OutputBlock[] {
   if (hidesOldOutput(model)) return noOutput;
   const { isImprovising, policy, state, terminal } = model;
@@ -112,7 +132,8 @@ export function promptOf({ hasWaitingKeys, terminal }: ShellPane, model: ViewMod
     isBusy,
     isCurrent: !hasWaitingKeys,
     completions: completions ?? [],
-    canCompose: canCompose(model) && offersFirstWord(terminal, model) && editor.line === '' && !isBusy && !terminal.choices,
+    canCompose:
+      canCompose(model) && offersFirstWord(terminal, model) && editor.line === '' && !isBusy && !terminal.choices,
     choices: choicesOf(terminal, model),
     filter: isFiltering ? filterField(model) : undefined,
     isScripted: policy.isScripted && !isImprovising,

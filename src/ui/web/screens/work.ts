@@ -3,9 +3,9 @@
 import { hasRemark, remarksOf } from '../../../lessons/run/step-remarks.ts';
 import { plainText } from '../../../sim/lib/schema/plain-text.ts';
 import { mentionsOf } from '../../tutor/app/views/mentions.ts';
-import { hasNewOutput, isBetPlaced } from '../../tutor/app/views/new-output.ts';
 import { markdownOf, nextActionOf } from '../../tutor/app/views/next-action.ts';
 import { shownAs, type WordCommand } from '../../tutor/core/tutor-words.ts';
+import { openGoals } from '../../tutor/modes/lesson/open-goals.ts';
 import { goalSigns, termsToExplain } from '../../tutor/modes/lesson/step-markdown.ts';
 import {
   adviceOfMode,
@@ -29,6 +29,7 @@ import type { Goal, Option, Question, Verdict, Work } from '../frame/frame.ts';
 import { element, inlineOf, type Rich, richOf } from '../frame/rich.ts';
 import { pageWords } from '../words/page-words.ts';
 import { confirmButton } from './confirmation.ts';
+import { storyCaption } from './figure.ts';
 import { withImages } from './images.ts';
 import { examEndButton, flagButton } from './menu.ts';
 import { commandButton, type PageModel, widePixels, wordButton } from './parts.ts';
@@ -57,9 +58,8 @@ export function workOf(model: PageModel, screen: Work['screen']): Work {
     buttons: [...otherButtons(model), ...mainButton(model)],
     isZoomed: state.isZoomed && !state.isSlowly,
     isPictureFirst: model.policy.isPictureFirst,
-    hasNewOutput: hasNewOutput(model),
     isReplaying: state.isSlowly,
-    isDebrief: lesson?.kind === 'debrief',
+    story: storyCaption(model),
   };
 }
 
@@ -87,19 +87,20 @@ function taskOf(lesson: LessonView, model: PageModel): Pick<Work, 'goals' | 'que
   };
 }
 
-/** A project has no goals, so what to do stands in their place. */
+/** A goal is an aim, and the first open one also has its finding. A project has no goals, so what to do stands in their place. */
 function goalsOf({ goals }: LessonView, model: PageModel): Goal[] {
   const project = projectOf(model.lesson);
   const advice = project && adviceOfMode(model);
   const state = project?.trying ? 'holding' : 'open';
   if (advice !== undefined) return [{ state, sign: goalSigns[state], text: inlineOf(advice), status: '' }];
+  const [first] = openGoals(model);
   return goals
     .filter(({ state }) => state !== 'kept')
     .map((goal) => ({
       state: goal.state,
       sign: goalSigns[goal.state],
-      text: inlineOf(goal.text),
-      status: statusOf(goal, model),
+      text: inlineOf(`${model.text.lesson.aim} ${goal.text.replace(/\.$/, '')}`),
+      status: goal === first ? statusOf(goal, model).replace(/\.$/, '') : '',
     }));
 }
 
@@ -119,7 +120,6 @@ function questionOf(lesson: LessonView, question: QuestionView, model: PageModel
     text: inlineOf(splitQuestion(lesson.text)[1] || usualQuestion(question, model)),
     options,
     isDue: model.step === 'question',
-    isBetPlaced: isBetPlaced(model),
   };
 }
 

@@ -23,6 +23,8 @@ export function App(state: PageState) {
   // The style sheet knows the height of an embed before the worker does.
   const mayGlance = frame.handled === undefined ? work !== undefined : frame.glance !== undefined;
   const view = (work ?? talk?.speaker) ? undefined : frame.view;
+  // A phone hides the shell beside the editor, and a low embed has none.
+  const isSaidInShell = work !== undefined && !editing && !mayGlance;
   const title = titleOf(frame);
   const fillsWindow = Boolean(work ?? talk ?? plain);
   useEffect(() => {
@@ -37,11 +39,11 @@ export function App(state: PageState) {
         data-glance={mayGlance || undefined}
       >
         {!talk?.speaker && <Header {...state} frame={frame} />}
-        <Screen {...state} frame={frame} />
+        <Screen {...state} frame={frame} notice={isSaidInShell && !sheet ? status : undefined} />
         {editing && !work && <EditorSlot editing={editing} />}
         {(frame.home ?? page) && <Footer language={language} />}
         <p className="status" role="status">
-          {!sheet && !view && status}
+          {!sheet && !view && !isSaidInShell && status}
           {!sheet && !view && confirm && (
             <Control className="button" action={confirm.action}>
               {confirm.label}
@@ -57,7 +59,7 @@ export function App(state: PageState) {
   );
 }
 
-function Screen({ editing, ended, frame, isEmbedded, pending, plain }: PageState) {
+function Screen({ editing, ended, frame, isEmbedded, notice, pending, plain }: PageState) {
   const words = useWords();
   if (ended)
     return (
@@ -74,7 +76,9 @@ function Screen({ editing, ended, frame, isEmbedded, pending, plain }: PageState
   // A course page keeps its focus and scroll position.
   if (plain) return <PlainView {...plain} takesFocus={isEmbedded === false} />;
   if (frame.work)
-    return <WorkView editing={editing} frame={frame} work={frame.work} takesFocus={isEmbedded === false} />;
+    return (
+      <WorkView editing={editing} frame={frame} work={frame.work} notice={notice} takesFocus={isEmbedded === false} />
+    );
   if (frame.talk) return <TalkView frame={frame} talk={frame.talk} />;
   if (frame.page) return <PageView key={frame.page.id} sheet={frame.page} />;
   return frame.home ? <HomeView home={frame.home} pending={pending} isEmbedded={isEmbedded} /> : <main />;

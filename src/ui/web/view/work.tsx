@@ -1,33 +1,39 @@
-/** The screen of a lesson, the sandbox and an exam's task. */
-import { memo, useEffect, useLayoutEffect, useRef } from 'react';
-import type { Block, Frame, Glance, Goal, Question, Work } from '../frame/frame.ts';
+/** The screen of a lesson, the sandbox and an exam's task. It has four places: the picture, the lesson's words, the shell, and one remark above the prompt. */
+import { memo, type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
+import type { Block, Frame, Glance, Goal, OutputBlock, Question, Verdict, Work } from '../frame/frame.ts';
 import type { Editing } from '../frame/messages.ts';
+import { textOf } from '../frame/rich.ts';
 import { PaneView } from './pane.tsx';
 import { Buttons, Control, keepFocus } from './parts/controls.tsx';
 import { useHost, useWords } from './parts/host.ts';
 import { Icon } from './parts/icons.tsx';
-import { Output } from './parts/output.tsx';
+import { Output, Remarks } from './parts/output.tsx';
 import { closeTouchKeyboard, PromptButton, PromptView } from './parts/prompt.tsx';
-import { rich, VerdictView } from './parts/text.tsx';
+import { rich } from './parts/text.tsx';
 import { useStrayPresses } from './parts/use-stray-presses.ts';
 import { useWholeLines } from './parts/use-whole-lines.ts';
+import { CaptionView } from './pictures/scene/caption.tsx';
 
 export function WorkView({
   editing,
   frame,
+  notice,
   takesFocus,
   work,
 }: {
   readonly editing: Editing | undefined;
   readonly frame: Frame;
+  readonly notice: string | undefined;
   readonly takesFocus: boolean;
   readonly work: Work;
 }) {
   const words = useWords();
-  const { figure = [], glance, handled, output = [], prompt } = frame;
-  const { hasNewOutput, isDebrief, isPictureFirst, isReplaying, isZoomed = false, question } = work;
-  const isPromptIdle = isPictureFirst && prompt?.line === '' && !prompt.choices && work.buttons.length > 0;
+  const { figure = [], glance, handled, output = [], prompt, remarks = [] } = frame;
+  const { isPictureFirst, isReplaying, isZoomed = false, question, story, verdicts = [] } = work;
+  const isPlayedByTouch = isPictureFirst || question !== undefined;
+  const isPromptIdle = isPlayedByTouch && prompt?.line === '' && !prompt.choices;
   const hasMainButton = question?.isDue || work.buttons.some(({ isPrimary }) => isPrimary);
+  const latest = notice ? [asRemark({ tone: 'info', text: [notice] })] : remarks;
   const ignoresPresses = useStrayPresses(isReplaying);
   useEffect(() => {
     if (isReplaying) closeTouchKeyboard();
@@ -39,10 +45,7 @@ export function WorkView({
       data-drawn={figure.some(isDrawn) || undefined}
       data-picture-first={isPictureFirst || undefined}
       data-idle-prompt={(isPromptIdle && !isZoomed) || undefined}
-      data-new-output={hasNewOutput || undefined}
-      data-asking={needsRoom(question) || undefined}
       data-replaying={isReplaying || undefined}
-      data-debrief={isDebrief || undefined}
     >
       {work.screen !== 'sandbox' && <Step work={work} />}
       <div className="workspace">
@@ -50,9 +53,11 @@ export function WorkView({
         {glance && <GlanceView {...glance} isDisabled={ignoresPresses} />}
         <div className="shell">
           <Output blocks={output} />
+          <Remarks blocks={[...latest, ...verdicts.map(asRemark)]} />
+          {story && <CaptionView block={story} />}
           {prompt && (
             <PromptView prompt={prompt} handled={handled} takesFocus={takesFocus}>
-              {(output.length > 0 || isZoomed) && <ZoomButton isZoomed={isZoomed} />}
+              {(output.length + remarks.length > 0 || isZoomed) && <ZoomButton isZoomed={isZoomed} />}
             </PromptView>
           )}
         </div>
@@ -64,7 +69,7 @@ export function WorkView({
           </button>
         )}
         {isPromptIdle && <PromptButton composes={prompt.canCompose === true && !hasMainButton} />}
-        {prompt?.canCompose && !isPictureFirst && !hasMainButton && !work.needsKeyboard && (
+        {prompt?.canCompose && !isPlayedByTouch && !hasMainButton && !work.needsKeyboard && (
           <Control className="button to-choices" action={{ kind: 'compose', line: '' }}>
             {words.compose}
           </Control>
@@ -72,6 +77,10 @@ export function WorkView({
       </Buttons>
     </main>
   );
+}
+
+function asRemark(note: Verdict): OutputBlock {
+  return { note, text: '', isTable: false };
 }
 
 function isDrawn(block: Block): boolean {
@@ -108,83 +117,51 @@ function ZoomButton({ isZoomed }: { readonly isZoomed: boolean }) {
   );
 }
 
-/** A question keeps its room after the choice, so that the option stays under the learner's finger. */
-function needsRoom(question: Question | undefined): boolean {
-  return question?.isDue === true || question?.isBetPlaced === true;
-}
-
 /** On a small screen, the question may be out of sight below its text. */
 function showQuestion(): void {
   document.querySelector('.question')?.scrollIntoView({ block: 'nearest' });
   document.querySelector<HTMLElement>('.option')?.focus();
 }
 
-function scrollToEndOf(part: Element, text: Element): void {
-  text.scrollBy(0, Math.max(0, part.getBoundingClientRect().bottom + 4 - text.getBoundingClientRect().bottom));
+/** Room for a finding of two lines, in CSS pixels. */
+const findingHeight = 32;
+
+/** Measures the words when they open, and when the window changes. So on a phone, a finding that grows does not move the shell. */
+function useFixedHeight(box: RefObject<HTMLElement | null>, words: string): void {
+  useLayoutEffect(() => {
+    const step = box.current;
+    if (!step || words === '') return;
+    const measure = () => {
+      const heightOf = (parts: string) =>
+        [...step.querySelectorAll(parts)].reduce((sum, part) => sum + part.getBoundingClientRect().height, 0);
+      const spare = step.querySelector('.goals') ? Math.max(0, findingHeight - heightOf('.goals small')) : 0;
+      step.style.setProperty('--words', `${Math.ceil(heightOf('.reading, .task') + spare)}px`);
+    };
+    measure();
+    addEventListener('resize', measure);
+    return () => removeEventListener('resize', measure);
+  }, [box, words]);
 }
 
 const Step = memo(function Step({
-  work: { changes = [], goals = [], hasNewOutput, id, isPictureFirst, needsKeyboard, question, text, verdicts = [] },
+  work: { changes = [], goals = [], id, needsKeyboard, question, text },
 }: {
   readonly work: Work;
 }) {
   const words = useWords();
+  const step = useRef<HTMLElement>(null);
   const reading = useRef<HTMLDivElement>(null);
-  const isAsking = needsRoom(question);
   const task = useRef<HTMLDivElement>(null);
+  useWholeLines(step);
   useWholeLines(reading);
   useWholeLines(task);
-  // The text is measured once for each step, so that the picture on a phone keeps its size within the step.
+  const aims = goals.flatMap((goal) => goal.text);
+  useFixedHeight(step, [id, textOf([...text, ...changes, ...aims]), question?.options.length].join());
   useLayoutEffect(() => {
-    const text = reading.current;
-    if (!id || !text) return;
-    text.scrollTo(0, 0);
-    const height = text.scrollHeight + (task.current?.scrollHeight ?? 0);
-    text.closest<HTMLElement>('.work')?.style.setProperty('--text', `${height}px`);
+    if (id) for (const box of [step, reading]) box.current?.scrollTo(0, 0);
   }, [id]);
-  // The style sheet keeps room for all options. Where the text leaves them too little, its beginning scrolls away.
-  useEffect(() => {
-    const text = reading.current;
-    const asked = text?.querySelector('.question');
-    if (!id || !isAsking || !text || !asked) return;
-    const show = () => {
-      const height = asked.clientHeight + (task.current?.scrollHeight ?? 0);
-      text.parentElement?.style.setProperty('--question', `${height}px`);
-      scrollToEndOf(asked, text);
-    };
-    show();
-    // An observer must not change the size that it reports.
-    const observer = new ResizeObserver(() => requestAnimationFrame(show));
-    observer.observe(text);
-    return () => observer.disconnect();
-  }, [id, isAsking]);
-  // Beside a picture, new output takes rows of the text. The last paragraph has the task, so it stays in sight.
-  const keepsTask = isPictureFirst && hasNewOutput && goals.length > 0;
-  useEffect(() => {
-    const text = reading.current;
-    const last = text && [...text.querySelectorAll('.prose > p')].at(-1);
-    if (!id || !keepsTask || !text || !last) return;
-    const observer = new ResizeObserver(() => scrollToEndOf(last, text));
-    observer.observe(text);
-    return () => observer.disconnect();
-  }, [id, keepsTask]);
-  // On a phone, the text gives way to the goals, which are not cut.
-  useEffect(() => {
-    const goalsBox = task.current;
-    if (!goalsBox) return;
-    const keepRoom = () => goalsBox.parentElement?.style.setProperty('--task', `${goalsBox.offsetHeight}px`);
-    const observer = new ResizeObserver(() => requestAnimationFrame(keepRoom));
-    observer.observe(goalsBox);
-    return () => observer.disconnect();
-  }, []);
-  const hasVerdict = verdicts.length > 0;
-  // On a phone, many goals would hide the verdict below them.
-  useEffect(() => {
-    const goalsHeight = task.current?.querySelector('.goals')?.clientHeight ?? 0;
-    if (id) task.current?.scrollTo(0, hasVerdict ? goalsHeight : 0);
-  }, [id, hasVerdict]);
   return (
-    <section className="step" aria-label={words.step}>
+    <section ref={step} className="step" aria-label={words.step}>
       <div ref={reading} className="reading" tabIndex={0} aria-live="polite">
         <div key={id} className="prose">
           {rich(text)}
@@ -192,7 +169,7 @@ const Step = memo(function Step({
           {changes.length > 0 && <div className="changes">{rich(changes)}</div>}
         </div>
       </div>
-      <div ref={task} className="task" tabIndex={goals.length + verdicts.length > 0 ? 0 : undefined}>
+      <div ref={task} className="task" tabIndex={goals.length > 0 ? 0 : undefined}>
         {goals.length > 0 && (
           <ul className="goals">
             {goals.map((goal, index) => (
@@ -201,11 +178,6 @@ const Step = memo(function Step({
           </ul>
         )}
         {needsKeyboard && <p className="needs-keyboard">{words.needsKeyboard}</p>}
-        <div role="status">
-          {verdicts.map((verdict, index) => (
-            <VerdictView key={index} {...verdict} />
-          ))}
-        </div>
       </div>
     </section>
   );
@@ -216,7 +188,7 @@ function GoalView({ sign, state, status, text }: Goal) {
     <li className={`prose ${state}`}>
       <b aria-hidden="true">{sign}</b>
       <span>
-        {rich(text)} <small>{status}</small>
+        {rich(text)} {status !== '' && <small>{status}</small>}
       </span>
     </li>
   );

@@ -5,7 +5,7 @@ import type { TerminalModel } from '../../../../src/ui/ink/terminal-model.ts';
 import { wordsRows } from '../../../../src/ui/ink/work/lesson-words.ts';
 import { markedPage } from '../../../../src/ui/ink/work/marked-page.ts';
 import { openPage, pageSizeOf } from '../../../../src/ui/ink/work/step-text.ts';
-import { openGoals } from '../../../../src/ui/ink/work/task.ts';
+import { openGoals } from '../../../../src/ui/tutor/modes/lesson/open-goals.ts';
 import { commandOnOffer, duePart, isLastPage } from '../../../../src/ui/tutor/modes/lesson/step.ts';
 import { splitQuestion } from '../../../../src/ui/tutor/modes/lesson/view/sentences.ts';
 import { cells, withoutColours } from '../../../../src/ui/words/line.ts';

@@ -5,10 +5,13 @@ import { timeOfChange } from '../../../../src/lessons/texts/logged-change.ts';
 import { emptyScene } from '../../../../src/ui/pictures/scene/scene.ts';
 import { POLICIES } from '../../../../src/ui/tutor/core/policy.ts';
 import type { LessonView } from '../../../../src/ui/tutor/modes/lesson/view/step-view.ts';
-import { element } from '../../../../src/ui/web/frame/rich.ts';
+import { addNote, createScrollback, markEntered, print } from '../../../../src/ui/tutor/prompt/shell/scrollback.ts';
+import type { OutputBlock } from '../../../../src/ui/web/frame/frame.ts';
+import { element, textOf } from '../../../../src/ui/web/frame/rich.ts';
 import { figureOf } from '../../../../src/ui/web/screens/figure.ts';
 import { glanceFrame } from '../../../../src/ui/web/screens/glance.ts';
 import type { PageModel } from '../../../../src/ui/web/screens/parts.ts';
+import { commandsAndOutputOf, remarksOf } from '../../../../src/ui/web/screens/shell.ts';
 import { workOf } from '../../../../src/ui/web/screens/work.ts';
 import { fakeLesson, fakeModel } from '../../ink/fake-cluster.ts';
 import { remarked } from '../../tutor/modes/lesson/remarks.ts';
@@ -32,6 +35,32 @@ test('the paragraph that is the task has a look of its own', () => {
   const { text } = workOf(modelOf({ text: 'Why.\n\nDo *it*.\n\nHow.', taskText: 'Do *it*.' }), 'lesson');
   const task = { ...element('p', 'Do ', element('em', 'it'), '.'), attributes: { className: 'step-task' } };
   expect(text).toEqual([element('p', 'Why.'), task, element('p', 'How.')]);
+});
+
+test('each goal is an aim, and only the first open one has its finding', () => {
+  const goals = (['met', 'open', 'open'] as const).map((state, at) => ({ state, text: `Aim ${at}.`, detail: 'none.' }));
+  const shown = workOf(modelOf({ goals }), 'lesson').goals?.map(({ status, text }) => [textOf(text), status]);
+  expect(shown).toEqual([
+    ['Goal: Aim 0', ''],
+    ['Goal: Aim 1', 'Now: none'],
+    ['Goal: Aim 2', ''],
+  ]);
+});
+
+test('the latest note is the remark, and only the enlarged shell has earlier ones between its commands', () => {
+  const scrollback = createScrollback();
+  for (const line of ['one', 'two']) {
+    markEntered(scrollback);
+    print(scrollback, `${line}\n`);
+    addNote(scrollback, { tone: 'hint', markdown: `About ${line}` });
+  }
+  const base = modelOf({});
+  const model = { ...base, terminal: base.terminal && { ...base.terminal, scrollback } };
+  const textsOf = (blocks: readonly OutputBlock[]) => blocks.map(({ note, text }) => (note ? textOf(note.text) : text));
+  expect(textsOf(remarksOf(model))).toEqual(['About two']);
+  expect(textsOf(commandsAndOutputOf(model))).toEqual(['one\ntwo']);
+  const enlarged = { ...model, state: { ...model.state, isZoomed: true } };
+  expect(textsOf(commandsAndOutputOf(enlarged))).toEqual(['one', 'About one', 'two']);
 });
 
 test('an exercise says why its scene is empty, until it is solved', () => {

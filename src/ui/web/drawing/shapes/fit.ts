@@ -46,11 +46,12 @@ export function fitScene(
     const piece = withNotes(scene, context, size, layout, notes);
     return { context, piece, zoom, fits: piece.width <= size.width && piece.height <= size.height };
   };
+  const all = scene.notes.filter(({ moment }) => !room.isStory || moment !== 'beat');
   // Only the first note is worth a poorer level, and not even that one if it only says what the things show.
-  const first = scene.notes.slice(0, 1);
+  const first = all.slice(0, 1);
   const needed = first.filter((note) => note.moment !== 'fact' && thingsThatSay(note, scene).length === 0);
   const notesAt = ({ isTight, level }: Choice) =>
-    level.pods === 'counts' ? [needed] : [scene.notes, first, isTight ? needed : first].filter(isShorter);
+    level.pods === 'counts' ? [needed] : [all, first, isTight ? needed : first].filter(isShorter);
   for (const choice of choices)
     for (const notes of notesAt(choice)) {
       const fitted = attempt(choice, notes);

@@ -83,7 +83,7 @@ export function Buttons({
   readonly areTabs?: boolean;
   readonly children?: ReactNode;
 }) {
-  if (buttons.length === 0) return null;
+  if (buttons.length === 0 && !children) return null;
   return (
     <div className={areTabs ? 'buttons tabs' : 'buttons'}>
       {buttons.map(({ action, isPrimary, label }, index) => (

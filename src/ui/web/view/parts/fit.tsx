@@ -34,7 +34,7 @@ export function FittedText({ children, className, content }: FittedProps) {
   );
 }
 
-/** Scales content of a fixed width to the box, like a drawing. */
+/** Scales content of a fixed width to the box, like a drawing. A low box scales it no further than the style sheet's `--least-scale`, and scrolls. */
 export function Scaled({ children, className }: { readonly className: string; readonly children: ReactNode }) {
   const box = useRef<HTMLDivElement>(null);
   const content = useRef<HTMLDivElement>(null);
@@ -42,7 +42,10 @@ export function Scaled({ children, className }: { readonly className: string; re
     const [outer, inner] = [box.current, content.current];
     if (!outer || !inner) return;
     const observer = new ResizeObserver(() => {
-      const scale = Math.min(outer.clientWidth / inner.offsetWidth, outer.clientHeight / inner.offsetHeight);
+      const least = Number(getComputedStyle(outer).getPropertyValue('--least-scale'));
+      const down = Math.max(least, outer.clientHeight / inner.offsetHeight);
+      const scale = Math.min(outer.clientWidth / inner.offsetWidth, down);
+      inner.style.setProperty('--natural', `${inner.offsetHeight}px`);
       inner.style.setProperty('--scale', String(scale));
     });
     for (const element of [outer, inner]) observer.observe(element);

@@ -1,7 +1,8 @@
-/** The shell's output, with the tutor's notes between the commands. */
+/** The shell's output, and the place above the prompt in which the tutor speaks. */
 import { memo, useLayoutEffect, useRef } from 'react';
 import { type EventRow, withEventRows } from '../../frame/event-rows.ts';
 import type { OutputBlock } from '../../frame/frame.ts';
+import { textOf } from '../../frame/rich.ts';
 import { withWholeFlags } from './flags.tsx';
 import { useWords } from './host.ts';
 import { coloured, VerdictView } from './text.tsx';
@@ -22,19 +23,10 @@ export const Output = memo(function Output({
   useLayoutEffect(() => {
     if (count > 0) pane.current?.scrollTo(0, 0);
   }, [count]);
-  // A phone gives the shell only the height of the last command and what followed it. So does a question that needs more.
-  useLayoutEffect(() => {
-    const printed = pane.current?.firstElementChild;
-    const command = blocks.findLastIndex((block) => block.command !== undefined);
-    const top = printed?.children[Math.max(0, command)]?.getBoundingClientRect().top;
-    const height = printed && top !== undefined ? printed.getBoundingClientRect().bottom - top : 0;
-    pane.current?.parentElement?.style.setProperty('--latest', `${height}px`);
-  }, [blocks]);
-  // An audience reads a long output from its beginning, and so does a learner with a long hint.
+  // An audience reads a long output from its beginning.
   useLayoutEffect(() => {
     const last = pane.current?.querySelector('.printed:last-child');
-    const isFromStart = isForRoom || (blocks.at(-1)?.note && blocks.at(-1)?.text === '');
-    if (pane.current && last && isFromStart)
+    if (pane.current && last && isForRoom && blocks.length > 0)
       pane.current.scrollTo(0, Math.min(0, pane.current.clientHeight - last.clientHeight - 20));
   }, [blocks, isForRoom]);
   return (
@@ -47,6 +39,27 @@ export const Output = memo(function Output({
     </div>
   );
 });
+
+/** The box is always there, so that a screen reader announces what comes into it. A new remark is read from its beginning. */
+export function Remarks({ blocks }: { readonly blocks: readonly OutputBlock[] }) {
+  const box = useRef<HTMLDivElement>(null);
+  useWholeLines(box);
+  const said = useRef<readonly string[]>([]);
+  useLayoutEffect(() => {
+    const texts = blocks.map(({ note }) => textOf(note?.text ?? []));
+    const firstNew = box.current?.children[texts.findIndex((text) => !said.current.includes(text))];
+    said.current = texts;
+    if (box.current && firstNew)
+      box.current.scrollBy(0, firstNew.getBoundingClientRect().top - box.current.getBoundingClientRect().top - 4);
+  }, [blocks]);
+  return (
+    <div ref={box} className="remarks" role="status" tabIndex={blocks.length > 0 ? 0 : undefined}>
+      {blocks.map((block, index) => (
+        <Printed key={index} {...block} />
+      ))}
+    </div>
+  );
+}
 
 const Printed = memo(function Printed({ command, isDetail, isNews, isTable, note, text }: OutputBlock) {
   const parts = isNews ? text.split('\n') : isTable ? withEventRows(text) : undefined;

@@ -1,4 +1,5 @@
 /** Draws a statechart. A token glides to its new place, because its element stays and only its transform changes. */
+import type { CSSProperties } from 'react';
 import { glyphs } from '../../../words/health.ts';
 import { type ArrowShape, type ChartBlock, lineHeight, nameHeight, tokenHeight } from '../../frame/chart.ts';
 
@@ -21,9 +22,11 @@ export function ChartView({ block }: { readonly block: ChartBlock }) {
 
 function Drawing({ block }: { readonly block: ChartBlock }) {
   const { arrows, description, height, states, tokens, width } = block;
+  const size: CSSProperties & Record<'--natural', string> = { '--natural': `${height}px` };
   return (
     <svg
       className="chart"
+      style={block.caption && size}
       viewBox={`0 0 ${width} ${height}`}
       width={width}
       height={height}
@@ -38,7 +41,7 @@ function Drawing({ block }: { readonly block: ChartBlock }) {
       {states.map(({ isHeld, name, ...box }) => (
         <g key={name} className={isHeld ? 'chart-state chart-held' : 'chart-state'}>
           <rect {...box} rx={12} />
-          <text x={box.x + box.width / 2} y={box.y + nameHeight / 2}>
+          <text x={box.x + box.width / 2} y={box.y + Math.min(nameHeight, box.height) / 2}>
             {name}
           </text>
         </g>
