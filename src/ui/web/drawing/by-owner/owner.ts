@@ -67,7 +67,7 @@ function allPods(context: Context, owner: Owner, { isListed, most }: OwnerRoom):
 function innerNames({ scene }: OwnerContext, owner: Owner, most: number): Piece {
   const named = isNested(owner, scene) ? owner.owners.filter(({ revision }) => revision) : [];
   const names = named.map(({ kind, revision }) =>
-    text(`${kind} #${revision?.number}`, 'text', { looks: `strong ${hueOf(revision)}` }),
+    text(`${kind} · ${revision?.name}`, 'text', { looks: `strong ${hueOf(revision)}` }),
   );
   return flow(names, most, [14, 0]);
 }
