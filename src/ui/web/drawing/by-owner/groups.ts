@@ -102,10 +102,8 @@ function groupPiece(context: OwnerContext, group: Group, { height, width }: Size
   if (!frame) return applicationPiece(context, group, width, isAlone);
   const framed = (own: Group, most: number, options?: BoxOptions) => {
     const content = applicationPiece(context, own, most - 2 * marginOf(context), isAlone && !hasGuests);
-    const more = own.furtherCount
-      ? text(pageSceneWords[context.scene.language].more(own.furtherCount), 'text')
-      : nothing;
-    return boxPiece(context, frame, stack([content, more], 2), options);
+    const counted = withLeftOut(content, own.furtherCount ?? 0, context.scene.language, `left out of ${frame.key}`);
+    return boxPiece(context, frame, counted, options);
   };
   if (!hasGuests) return framed(group, width);
   const gap = context.isTight ? 18 : 36;
