@@ -4,7 +4,6 @@ import { debriefParts } from '../../src/lessons/format/lesson/debrief.ts';
 import type { WrittenLesson } from '../../src/lessons/format/lesson/lesson.ts';
 import { namesMechanism } from '../../src/lessons/format/lesson/pictures.ts';
 import { tasksOf } from '../../src/lessons/format/lesson/tasks.ts';
-import { sentenceToKeep } from '../../src/lessons/run/recheck.ts';
 import { isHypothesis } from '../../src/lessons/run/verdicts.ts';
 import { commandsIn, withoutCommands } from '../../src/lessons/texts/commands-in.ts';
 import { isSlowly } from '../../src/lessons/texts/slowly.ts';
@@ -16,6 +15,7 @@ import { pageSizeOf } from '../../src/ui/ink/work/step-text.ts';
 import { textFor } from '../../src/ui/tutor/app/text/text.ts';
 import { POLICIES } from '../../src/ui/tutor/core/policy.ts';
 import { splitQuestion } from '../../src/ui/tutor/modes/lesson/view/sentences.ts';
+import { inMode } from '../ui/tutor/modes/lesson/in-mode.ts';
 
 const MAX_WORDS = { step: { en: 75, es: 85 }, cause: { en: 55, es: 65 } };
 const theme = createTheme({ hasColour: false, isAscii: false });
@@ -74,6 +74,7 @@ function rowsTooMany(lesson: WrittenLesson, index: number, markdown: string, lan
   const { id = '', ask, goals = [] } = lesson.steps[index] ?? {};
   const isLast = index === lesson.steps.length - 1;
   const view = {
+    ...inMode('lesson'),
     text: markdown,
     kind: ask ? 'predict' : goals.length > 0 ? 'do' : isLast ? 'debrief' : 'read',
     question: ask && { options: ask.options.map((option) => ({ id: option, text: text.options[`${id}/${option}`] })) },
@@ -81,7 +82,6 @@ function rowsTooMany(lesson: WrittenLesson, index: number, markdown: string, lan
     commands: commandsIn(markdown),
     solution: [],
     isFinished: isLast,
-    keep: sentenceToKeep(text),
   };
   const state = { width: 80, height: 24, language };
   const model = {
@@ -94,7 +94,8 @@ function rowsTooMany(lesson: WrittenLesson, index: number, markdown: string, lan
   } as unknown as TerminalModel;
   const size = pageSizeOf(model, true);
   return (
-    markdownRows(ask ? splitQuestion(markdown)[0] : markdown, size.width, theme).length - Math.max(0, size.lastRows)
+    markdownRows(ask ? splitQuestion(markdown)[0] : markdown, size.width, theme).length -
+    Math.max(0, size.lastRows + (size.borrowed ?? 0))
   );
 }
 

@@ -47,6 +47,8 @@ export const usualPictureRows = 8;
 const mostPictureRows = 18;
 /** The rows that the longest page leaves to the shell in a standard terminal. Below a picture, the shell can get its rows too. */
 const leastShellRows = { belowPicture: 2, alone: 7 };
+/** Words that do not fit lose their first rows down to this many, before the picture loses any. */
+const leastWordsRows = 5;
 /** The words get an empty row below them only while the shell keeps this many. */
 const shellRowsAfterGap = 5;
 /** From this height on, they also get one above. */
@@ -95,13 +97,15 @@ interface Surroundings {
 }
 
 /** It needs no cluster, so a preview can break its text at the same places. */
-export function pageSizeIn(size: ScreenSize, { fillsScreen, pictureRows, taskRows }: Surroundings): PageSize {
+export function pageSizeIn(size: ScreenSize, { fillsScreen, pictureRows, taskRows }: Surroundings): Required<PageSize> {
   const least = pictureRows > 0 || size.height < lowestWithPicture ? leastShellRows.belowPicture : leastShellRows.alone;
   const further = Math.floor(Math.max(0, size.height - usualHeight) / 4);
   const below = isWide(size) ? 1 : fixedRows + (fillsScreen ? 0 : least + further);
   const room = size.height - pictureRows - gapAboveWords(size) - below;
   const rows = Math.max(2, room);
-  return { width: textWidthOf(size), rows, lastRows: taskRows === 0 ? rows : room - taskRows };
+  // The shell can have the picture's rows when it needs some, so a step rather takes its last ones than a second page.
+  const borrowed = pictureRows >= usualPictureRows && !fillsScreen && !isWide(size) ? least : 0;
+  return { width: textWidthOf(size), rows, lastRows: taskRows === 0 ? rows : room - taskRows, borrowed };
 }
 
 /** The rows that each place asks for. */
@@ -115,7 +119,7 @@ export function layoutOf(size: ScreenSize, needs: Needs, hasColumns = isWide(siz
   const prompt = Math.max(1, Math.min(needs.prompt, Math.floor(size.height / 2), size.height - 1 - action));
   const end = size.height - action - prompt;
   const bottom = hasColumns ? size.height : end;
-  const picture = Math.min(needs.picture, Math.max(0, bottom - 1 - needs.words));
+  const picture = Math.min(needs.picture, Math.max(0, bottom - 1 - Math.min(needs.words, leastWordsRows)));
   const above = 1 + picture + (needs.words > 0 ? gapAboveWords(size) : 0);
   const wordsTop = Math.max(1 + picture, Math.min(above, bottom - needs.words));
   const words = Math.min(needs.words, bottom - wordsTop);

@@ -45,6 +45,8 @@ export interface PageSize {
   readonly rows: number;
   /** Rows of the last page, which shares the screen with the question or the goals. */
   readonly lastRows: number;
+  /** A text takes up to this many further rows if it then needs only one page. */
+  readonly borrowed?: number;
 }
 
 /** @param task  the paragraph that gets a bar, and that the last page repeats if an earlier one has it @returns at least one page */
@@ -52,7 +54,8 @@ export function paginate(markdown: string, size: PageSize, theme: Theme, task?: 
   const most = Math.max(1, size.rows);
   const pieces = piecesOf(markdown, size.width, most, theme, task);
   const airy = pieces.map((piece) => (piece.likesGap ? { ...piece, hasGap: true } : piece));
-  const whole = [airy, pieces].map(pageOf).find(({ rows }) => rows.length <= Math.max(0, size.lastRows));
+  const within = (parts: readonly Piece[], room: number) => [pageOf(parts)].find(({ rows }) => rows.length <= room);
+  const whole = within(airy, size.lastRows) ?? within(pieces, Math.max(0, size.lastRows + (size.borrowed ?? 0)));
   if (whole) return [whole];
   const lastRows = Math.min(size.lastRows, most);
   const taskPiece = pieces.find(({ rows }) => rows[0]?.begins === 'task' && rows.length <= lastRows);

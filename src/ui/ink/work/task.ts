@@ -1,6 +1,8 @@
 /** The rows of a step's task: its question and its goals. */
 
+import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import type { Action } from '../../tutor/app/views/action.ts';
+import { markdownOf } from '../../tutor/app/views/next-action.ts';
 import { openGoals } from '../../tutor/modes/lesson/open-goals.ts';
 import { goalSigns } from '../../tutor/modes/lesson/step-markdown.ts';
 import { statusOf, usualQuestion } from '../../tutor/modes/lesson/to-do.ts';
@@ -12,11 +14,15 @@ import { composeMarkdown, inlineLines } from '../../words/markdown-lines.ts';
 import { button, type Row, rowsFrom, toHeight } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import type { Theme } from '../theme.ts';
-import { textWidthOf } from './layout.ts';
+import { pageSizeIn, textWidthOf } from './layout.ts';
+import { markdownRows } from './pages.ts';
+import { expectsPicture, plannedPictureRows } from './picture-place.ts';
 
 const goalStyles = { open: 'bold', holding: 'warn', kept: 'dim', met: 'good' } as const;
 /** The aims take at most this share of the window's height. */
 const shareOfAims = 1 / 6;
+
+const lastTextRows = memoizeLast<number>();
 
 /** Markdown after a sign, with the following rows indented to match. */
 export function hanging(sign: string, markdown: string, width: number, theme: Theme, click?: Action): Row[] {
@@ -70,22 +76,42 @@ function numberedRows(
 
 /** A goal is an aim, and the first open one also has its finding. If there are too many, the open ones are shown and the others counted. */
 function goalRows(model: TerminalModel): Row[] {
-  const { lesson, state, text, theme } = model;
+  const { lesson, text, theme } = model;
   const goals = lesson?.goals ?? [];
   if (goals.length === 0) return [];
   const aims = new Map(goals.map((goal) => [goal, aimLines(goal, model)]));
   const heightOf = (some: readonly GoalView[]) => some.flatMap((goal) => aims.get(goal) ?? []).length;
   const longest = Math.max(...goals.map((goal) => heightOf([goal])));
-  const room = Math.min(heightOf(goals), Math.max(longest + 1, Math.floor(state.height * shareOfAims)));
+  const room = goalRoomOf({ all: heightOf(goals), longest }, model);
   const open = openGoals(model);
   const shown = [...new Set([...open, ...goals])];
-  while (heightOf(shown) + Number(shown.length < goals.length) > room) shown.pop();
+  while (heightOf(shown) + Number(shown.length < goals.length) > room.aims) shown.pop();
+  const finding = open[0] ? findingLines(open[0], room.finding, model) : [];
   const lines = goals
     .filter((goal) => shown.includes(goal))
-    .flatMap((goal) => [...(aims.get(goal) ?? []), ...(goal === open[0] ? findingLines(goal, model) : [])]);
+    .flatMap((goal) => [...(aims.get(goal) ?? []), ...(goal === open[0] ? finding : [])]);
   const more = `  ${theme.paint('dim', text.lesson.moreGoals(goals.length - shown.length))}`;
   const others = shown.length < goals.length ? [button(more, { kind: 'command', command: 'goal' })] : [];
-  return toHeight([...rowsFrom(lines), ...others], room + findingRowsOf(model));
+  return toHeight([...rowsFrom(lines), ...others], room.aims + room.finding);
+}
+
+/**
+ * A finding has its rows also while it is short or gone, so that nothing below it moves. That of an incident may tell of a whole night.
+ * The goals give up rows if the step then fits on one page: first those of the finding, and then those of the other aims.
+ * @param all      the rows of all aims
+ * @param longest  the rows of the longest one
+ */
+function goalRoomOf({ all, longest }: Record<'all' | 'longest', number>, model: TerminalModel) {
+  const { lesson, state, theme } = model;
+  const fewest = Math.min(all, longest + 1);
+  const aims = Math.min(all, Math.max(fewest, Math.floor(state.height * shareOfAims)));
+  const usual = { aims, finding: lesson?.ticket ? 3 : 2 };
+  if (lesson?.ticket || !expectsPicture(model)) return usual;
+  const { borrowed, rows, width } = pageSizeIn(state, { pictureRows: plannedPictureRows(model), taskRows: 0 });
+  const markdown = markdownOf(model);
+  const left = rows - lastTextRows([markdown, width], () => markdownRows(markdown, width, theme).length);
+  if (left >= aims + usual.finding || left + borrowed <= fewest) return usual;
+  return { aims: Math.max(fewest, Math.min(aims, left - 1)), finding: 1 };
 }
 
 function aimLines(goal: GoalView, { state, text, theme }: TerminalModel): string[] {
@@ -94,14 +120,9 @@ function aimLines(goal: GoalView, { state, text, theme }: TerminalModel): string
   return withLead(`${sign} `, inlineLines(aim, textWidthOf(state) - 2, theme));
 }
 
-/** A finding has its rows also while it is short or gone, so that nothing below it moves. That of an incident may tell of a whole night. */
-function findingRowsOf({ lesson }: TerminalModel): number {
-  return lesson?.ticket ? 3 : 2;
-}
-
 /** `goal` prints a longer finding whole. */
-function findingLines(goal: GoalView, model: TerminalModel): string[] {
-  const [width, last] = [textWidthOf(model.state) - 2, findingRowsOf(model) - 1];
+function findingLines(goal: GoalView, rows: number, model: TerminalModel): string[] {
+  const [width, last] = [textWidthOf(model.state) - 2, rows - 1];
   const all = wrap(statusOf(goal, model).replace(/\.$/, ''), width);
   const lines = [...all.slice(0, last), clip(all.slice(last).join(' '), width)].filter((line) => line !== '');
   return lines.map((line) => `  ${model.theme.paint('dim', line)}`);
