@@ -98,13 +98,17 @@ inBrowser('a lesson is solved with taps alone, and cause and effect share the sc
   await learner.sees('paso 3 de 6');
   await learner.taps('Pista');
   await learner.sees('Pista:');
+  const expectInSight = async (...parts: readonly string[]) => {
+    for (const part of parts) {
+      const { y, height } = (await learner.page.locator(part).boundingBox())!;
+      expect([part, y >= 0 && height > 20 && y + height <= 844]).toEqual([part, true]);
+    }
+  };
+  await expectInSight('.remarks');
   await learner.taps('Ejecutar: kubectl scale');
   await learner.sees('✓ Resuelto');
-  await learner.sees('3/3');
-  for (const part of ['.reading', '.sc-scene', '.goals', '.output', '.remarks', '.prompt', '.work > .buttons']) {
-    const { y, height } = (await learner.page.locator(part).boundingBox())!;
-    expect([part, y >= 0 && height > 20 && y + height <= 844]).toEqual([part, true]);
-  }
+  await learner.sees('replicas 0 → 3');
+  await expectInSight('.reading', '.sc-scene', '.goals', '.output', '.prompt', '.work > .buttons');
   await learner.chooses('Mapa');
   await learner.sees('ReplicaSet');
 });

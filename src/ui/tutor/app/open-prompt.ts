@@ -138,7 +138,8 @@ export function openPrompt(
       else tutor.refresh();
       // What a command changes is seen in the picture, and so is what a step tells the learner to watch.
       const isWatched = index !== undefined && tutor.state.lesson?.isToWatch === true;
-      if (isWatched || tutor.cluster.history.changeCount > changesBefore) longOutput.showPicture();
+      const hasChanged = ended.exitCode === 0 && tutor.cluster.history.changeCount > changesBefore;
+      if (isWatched || hasChanged) longOutput.showPicture();
       else longOutput.makeRoom();
     },
   });

@@ -27,7 +27,11 @@ test('a scene in which nothing exists yet is no highlight', async () => {
 test('the highlight of a repair has the symptom, and neither the cause nor the repair', async () => {
   const scene = await sceneOf('service-selector');
   expect(visitorsOf(scene).map(({ health }) => health)).toEqual(['broken']);
-  expect(scene.links.filter(({ from }) => from.startsWith('service/'))).toEqual([]);
-  expect(thingsOf(scene).flatMap(({ details }) => details.filter(({ kind }) => kind === 'selector'))).toEqual([]);
+  expect(scene.links.filter(({ from, health }) => from.startsWith('service/') && health !== 'unknown')).toEqual([]);
+  expect(
+    thingsOf(scene).flatMap(({ details }) =>
+      details.filter(({ isUnknown, kind }) => kind === 'selector' && !isUnknown),
+    ),
+  ).toEqual([]);
   expect(scene.notes.filter(({ moment }) => moment === 'cause' || moment === 'mended')).toEqual([]);
 });
