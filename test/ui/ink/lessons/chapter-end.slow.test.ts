@@ -10,9 +10,8 @@ test('a test ends with how it works beside the close-up, and Enter leads to what
   app.close();
   await playByScreen(app, 'es', () => {});
   // How long the player has waited depends on the machine, and an older decision shows its age instead of its pod.
-  expect(app.screen()).toMatch(/Causa\..*Cómo funciona\..*scheduler .*última decisión(: web-| · hace).*asignado/s);
-  while (app.screen().includes('seguir leyendo')) await app.run('');
-  await app.run('');
+  expect(app.screen()).toMatch(/scheduler .*última decisión(: web-| · hace).*asignado.*Causa\..*Cómo funciona\./s);
+  for (let moves = 0; moves < 5 && app.tutor.state.lesson; moves++) await app.run('');
   expect(app.screen()).toMatch(/Tres frases(.*•){3}.*2 +Construir.*Enter ▸ siguiente capítulo: kubelet/s);
   await app.run('2');
   expect(app.tutor.state.lesson?.id).toBe('my-scheduler');

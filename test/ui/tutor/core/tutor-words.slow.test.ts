@@ -201,7 +201,8 @@ describe('with the real shell', () => {
   test('a word after a command waits for it', async () => {
     await app.run('clear');
     expect(await output('sleep 1; echo one; word pod; echo two')).toBe('one\ntwo\n');
-    expect(app.screen()).toMatch(/\n one\n ▌ pod: [\s\S]*\n two\n/);
+    expect(app.tutor.shell?.terminal.scrollback.lines.slice(-4)).toMatchObject(['one', { tone: 'info' }, 'two', '']);
+    expect(app.screen()).toContain('▌ pod: ');
   });
 
   test('words, digits and empty lines in a here-document are text', async () => {
