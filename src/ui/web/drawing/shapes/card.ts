@@ -55,7 +55,8 @@ export function cardPiece(context: Context, thing: Thing, options: CardOptions =
   const tight = context.isTight;
   const { content = nothing, height = 0, most = tight ? 110 : 210, width = 0 } = options;
   const kind = kinds[thing.shape] ?? 'card';
-  const isSaid = showsWholeLoad(thing, context.level, context.scene) || (tight && !isTrouble(thing) && !thing.isMissing);
+  const isSaid =
+    showsWholeLoad(thing, context.level, context.scene) || (tight && !isTrouble(thing) && !thing.isMissing);
   const state = isSaid ? nothing : statePiece(thing, most);
   const head = stack([titlePiece(context, thing, most), state], 0);
   const body = stack([head, detailsPiece(context, thing, most), content, buttonsPiece(context, thing, most)], 4);
