@@ -25,6 +25,7 @@ import { detectUnmarkedPaste, type PasteTarget } from './input/unmarked-paste.ts
 import type { TerminalModel } from './terminal-model.ts';
 import type { Theme } from './theme.ts';
 import { commandsByPage } from './work/step-text.ts';
+import { holdsStill } from './work/stillness.ts';
 import { fullScroll, isAnswerLong, workLayout } from './work/work-layout.ts';
 
 export interface TerminalApp {
@@ -68,6 +69,7 @@ export function createTerminalApp(options: TutorOptions, theme: Theme): Terminal
       plain.screen === 'talk' ? bigScreenOf({ ...plain, theme }).scroll : fullScroll({ ...plain, theme }),
     isAnswerLong: (plain) => isAnswerLong({ ...plain, theme }),
     isPictureAway: () => workLayout(model()).away !== undefined,
+    holdsStill: () => holdsStill(model()),
     hasPageOfChanges: true,
     underlinesTerms: true,
     onChange: () => draw(false),

@@ -19,7 +19,7 @@ const togetherUs = 2_000;
 const glowMs = 600;
 /** Virtual time for which an arrived message stays highlighted. */
 const landedUs = 2_000_000;
-/** Heartbeats are shown after this long without other messages, and at most this often. */
+/** In slow motion, heartbeats are shown after this long without other messages, and at most this often. */
 const quietMs = 2_500;
 const arrivedKept = 60;
 const lookBack = 3_000;
@@ -137,11 +137,9 @@ export class Traffic {
     const hop = hopOf(row, record.kernel.state, record.subjects);
     const subject = subjectOf(row, hop, record.subjects);
     if (subject !== '') record.subjects.set(row.seq, subject);
-    if (!hop) return;
+    if (!hop || hop.act === 'pulse') return;
     const nowMs = performance.now();
-    if (hop.act === 'pulse' && nowMs - this.#newsAtMs < quietMs) return;
     this.#lastUsedMs.set(`${hop.from}>${hop.to}`, nowMs);
-    if (hop.act === 'pulse') return;
     this.#newsAtMs = nowMs;
     // Messages with the same cause belong together; other repetitions are skipped.
     if (isEcho(hop, row.at, record) && record.arrived.at(-1)?.cause !== row.cause) return;

@@ -6,8 +6,8 @@ import { actionRows } from '../work/action.ts';
 import { workHeader } from '../work/header.ts';
 import type { Away } from '../work/layout.ts';
 import { wordsIn } from '../work/lesson-words.ts';
-import { pictureRows } from '../work/picture.ts';
 import { shellRows } from '../work/shell-place.ts';
+import { drawPicture } from '../work/stillness.ts';
 import { inputRows } from '../work/work-layout.ts';
 import { Line, Lines, textsOf } from './lines.tsx';
 
@@ -16,7 +16,7 @@ export function WorkHeader() {
 }
 
 export function Picture(size: PaneSize) {
-  return <Lines lines={useTutor((model) => textsOf(pictureRows(model, size)))} />;
+  return <Lines lines={useTutor((model) => drawPicture(model, size))} />;
 }
 
 /** The open page of the step's text, with its question and its goals. */

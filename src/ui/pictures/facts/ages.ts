@@ -2,17 +2,25 @@
 
 import { type World, wallMs } from '../../../sim/cluster/world.ts';
 import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
+import { SECOND } from '../../../sim/lib/units.ts';
+import { isBefore } from '../watched.ts';
 
 /** Pods and other objects may take this long to come or go before they count as waiting. */
-const patienceSeconds = 10;
+export const patienceSeconds = 10;
 
-/** @returns NaN without a time */
+/** A comparison with the present uses `isYounger`, which notes when its answer changes. @returns NaN without a time */
 export function secondsSince({ kernel }: World, time: string | undefined): number {
   return (wallMs(kernel.state, 'laptop') - Date.parse(time ?? '')) / 1_000;
 }
 
-export function isRecent(world: World, time: string | undefined): boolean {
-  return Math.abs(secondsSince(world, time)) < patienceSeconds;
+/** @returns false without a time */
+export function isYounger(world: World, time: string | undefined, seconds: number): boolean {
+  return isBefore(world, world.now + (seconds - secondsSince(world, time)) * SECOND);
+}
+
+/** A machine's clock may be ahead, so a time in the near future counts too. */
+export function isRecent(world: World, time: string | undefined, seconds = patienceSeconds): boolean {
+  return !isYounger(world, time, -seconds) && isYounger(world, time, seconds);
 }
 
 export function oldestFirst(

@@ -8,6 +8,7 @@ import { clientLogOf } from '../facts/traffic/client-log.ts';
 import type { Mechanism } from '../mechanism/mechanism.ts';
 import { namesOfEntries } from '../subject/entries.ts';
 import type { Subject } from '../subject/subject.ts';
+import { keepsChanging } from '../watched.ts';
 import { closeUps } from './close-up-of.ts';
 import type { MechanismScene } from './scene.ts';
 
@@ -30,6 +31,8 @@ export function mechanismSceneOf(subject: Subject): MechanismScene | undefined {
 }
 
 export function sceneWith(picture: Picture, { focus, language, world }: Omit<Subject, 'entries'>): MechanismScene {
+  // A component's timers, logs and heartbeats run on in a quiet cluster.
+  keepsChanging(world);
   const client = focus?.lesson.requests;
   const log = client === undefined ? undefined : clientLogOf(world, client, longestStrip);
   const caption = { language, notes: [], visits: log && world.now - log.lastUs < silenceUs ? log.visits : [] };

@@ -15,6 +15,7 @@ import type { Typed } from '../mechanism/change.ts';
 import { mechanismOf, sceneWith } from '../scene/mechanism-of.ts';
 import type { Scene } from '../scene/scene.ts';
 import type { Subject } from '../subject/subject.ts';
+import { keepsChanging } from '../watched.ts';
 import { Motion } from './motion.ts';
 import { Playback } from './playback.ts';
 import { type Film, filmOfLast, findReplay, mayHaveFilm, motionOfLast, type Replay, sentenceOf } from './replay.ts';
@@ -379,11 +380,10 @@ export class SlowlyPlayer {
   #hasNews(play: Play): boolean {
     const { request, subject } = play;
     if (request.isOfStep && subject.world.now < timeOfHop(play)) return false;
-    const headline = this.#headline.read(
-      subject.world,
-      [subject],
-      () => mechanismOf(subject.entries)?.pictureOf(subject)?.headline.text,
-    );
+    const headline = this.#headline.read(subject.world, [subject], () => {
+      keepsChanging(subject.world);
+      return mechanismOf(subject.entries)?.pictureOf(subject)?.headline.text;
+    });
     play.atRest ??= { headline };
     return play.atRest.headline !== headline;
   }

@@ -20,12 +20,14 @@ interface LoopParts {
   /** @returns a sentence for each cluster that was not saved as usual since the last call */
   readonly takeSavingNews: () => readonly string[];
   readonly hidesCluster: () => boolean;
+  /** Called when the cluster has reached another second, and has no other news. */
+  readonly onSecond: () => void;
 }
 
 /** @returns a function that stops it */
 export function startMainLoop(
   tutor: Channel,
-  { exam, hidesCluster, lessons, sandbox, takeSavingNews, workspaces }: LoopParts,
+  { exam, hidesCluster, lessons, onSecond, sandbox, takeSavingNews, workspaces }: LoopParts,
 ): () => void {
   const sayNews = () => {
     for (const sentence of takeSavingNews()) tutor.say(sentence);
@@ -33,7 +35,7 @@ export function startMainLoop(
   };
   let passedAt = performance.now();
   let savedAt = passedAt;
-  let seen = '';
+  let seen = { revision: '', second: 0 };
   const clock = setInterval(() => {
     const now = performance.now();
     const { isLoading, policy } = tutor.model();
@@ -55,8 +57,10 @@ export function startMainLoop(
     // Shell commands can also change the cluster between two ticks, and a real program has news while the cluster is paused.
     // The page's address names the sandbox's file, which a paused cluster gets without any other change.
     const revision = [tutor.cluster.revision, run?.extension?.revision, sandbox.place.path].join();
-    if (revision !== seen) tutor.onChange();
-    seen = revision;
+    const { second } = tutor.cluster;
+    if (revision !== seen.revision) tutor.onChange();
+    else if (second !== seen.second) onSecond();
+    seen = { revision, second };
   }, passEveryMs);
   return () => clearInterval(clock);
 }

@@ -14,6 +14,7 @@ export function startClock(tutor: Tutor): () => void {
     sandbox: tutor.sandbox,
     takeSavingNews: () => tutor.takeSavingNews(),
     hidesCluster: () => tutor.view.hidesCluster?.(tutor.model()) === true,
+    onSecond: () => tutor.noteSecond(),
   });
   const stopPreparing = prepareAhead(tutor, tutor.options.lessons, tutor.options.talk?.lessons);
   return () => {

@@ -5,6 +5,7 @@
 
 import { type Actor, createActor } from 'xstate';
 import { InputError } from '../../../platform/input-error.ts';
+import { deepEqual } from '../../../sim/k8s/api/equal.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import type { CommandId } from '../../words/command-id.ts';
 import type { Channel, Commands } from '../core/channel.ts';
@@ -237,6 +238,13 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
     if (isNewStep) this.coach?.watchers.stepOpened();
     this.coach?.watchers.goalsChecked();
     return true;
+  }
+
+  /** Time alone asks for a frame only if the screen would differ. The coach counts the seconds either way. */
+  noteSecond(): void {
+    const model = this.model();
+    if (!this.view.holdsStill?.() || !deepEqual(this.#lessonAfter(model), model.lesson)) this.onChange();
+    else if (model.lesson) this.coach?.watchers.goalsChecked();
   }
 
   /** Stops a try and the learner's program, saves the sandbox if the user changed something, and prints what was not saved as usual. Call it after the open lesson is saved. */

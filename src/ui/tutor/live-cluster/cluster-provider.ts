@@ -48,8 +48,10 @@ export interface ShellCommands {
 
 /** A running cluster. All returned views are snapshots. */
 export interface ClusterProvider extends ClockControls {
-  /** Changes whenever a view may have changed. */
+  /** Changes whenever a view may have changed by more than the passing of time. */
   readonly revision: number;
+  /** The cluster's time in whole seconds. Heartbeats, probes and leases change nothing on the screen that cannot wait for the next one. */
+  readonly second: number;
   /** How to reproduce this run, such as the seed, in one line. */
   readonly repro: string;
   /** The user's files that a saved session may reveal. */

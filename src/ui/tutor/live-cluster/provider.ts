@@ -148,10 +148,12 @@ export class WorldProvider implements ClusterProvider {
   }
 
   get revision(): number {
-    const { kernel, now } = this.world;
-    // Heartbeats, probes and leases change nothing on the screen that cannot wait for the clock's next second.
-    const ofWorld = Math.floor(now / 1_000_000) + kernel.trace.notableCount;
+    const ofWorld = this.world.kernel.trace.notableCount;
     return ofWorld + this.#timeTravels + this.#clock.revision + this.slowly.revision + this.#footprints.revision;
+  }
+
+  get second(): number {
+    return Math.floor(this.world.now / 1_000_000);
   }
 
   get repro(): string {

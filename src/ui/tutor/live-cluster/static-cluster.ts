@@ -15,6 +15,7 @@ function staticCluster(): ClusterProvider {
     ...clock,
     pauses: new PauseHolders(clock),
     revision: 0,
+    second: 0,
     repro: '',
     revealed: { files: [], unread: [], used: [], isCopy: false },
     shared: () => undefined,

@@ -231,10 +231,10 @@ describe('the history', () => {
 
 test('the clock runs, goes back no further than the start, and returns to a moment', async () => {
   const { cluster, startUs, type, world } = webCluster();
-  const [revision, trace] = [cluster.revision, cluster.trace(3)];
+  const [second, trace] = [cluster.second, cluster.trace(3)];
   expect(cluster.trace(3)).toBe(trace);
   cluster.pass(1_000, AMPLE_MS);
-  expect([world.now - startUs, cluster.revision > revision]).toEqual([SECOND, true]);
+  expect([world.now - startUs, cluster.second - second]).toEqual([SECOND, 1]);
   const moment = cluster.moment();
   await type(`${FAULT}; ${CREATE}`);
   expect(cluster.trace(3).at(-1)?.atUs).toBeGreaterThan(moment.atUs);

@@ -8,6 +8,7 @@ import type { NodeView } from '../../../cluster/parts-view.ts';
 import { allocatableOf, requestedBy } from '../../close-ups/scheduler/loads.ts';
 import { hasEntry, namesOfEntries } from '../../subject/entries.ts';
 import { all, named, textAt } from '../../subject/objects.ts';
+import { watched } from '../../watched.ts';
 import { printedRemark, remark } from '../remark.ts';
 import {
   broken,
@@ -130,7 +131,7 @@ function loadsOf(machines: Machines, node: Node | undefined): Detail[] {
   const isAsked = hasEntry(entries, 'resources');
   if (!node || !(isAsked || hasOwnScheduler(machines))) return [];
   const pods = all(world, 'Pod').filter(({ spec }) => spec.nodeName === node.metadata.name);
-  const usage = isAsked ? usageOf(world.kernel.state, pods) : undefined;
+  const usage = isAsked ? watched(world, () => usageOf(world.kernel.state, pods)) : undefined;
   return (isAsked ? (['cpu', 'memory'] as const) : (['cpu'] as const)).map((name) => {
     const [requested, size] = [requestedBy(pods, name), allocatableOf(node, name)];
     const textOf = name === 'cpu' ? cpuText : memoryText;

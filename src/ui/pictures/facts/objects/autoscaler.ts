@@ -1,4 +1,5 @@
 /** The load of an autoscaled workload against its target: the average in the autoscaler, and each pod's own part. */
+
 import { measuredUseOf, measurementsOf, scaleDownWaitMs } from '../../../../sim/cluster/observe/autoscaling.ts';
 import { podQuantities } from '../../../../sim/k8s/api/pods/pod-resources.ts';
 import { quantityMilliValue } from '../../../../sim/k8s/api/quantity.ts';
@@ -7,6 +8,7 @@ import { MomentMemo } from '../../subject/moment-memo.ts';
 import { all, named, targetOf } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { templateOf, topOwnerOf, workloadNamed } from '../../subject/workloads.ts';
+import { watched } from '../../watched.ts';
 import { type Detail, isTrouble, type State } from '../thing.ts';
 import { objectWordsIn } from './words.ts';
 
@@ -40,7 +42,11 @@ export function loadDetailsOf(subject: Subject, { kind, metadata }: KubeObject, 
       : [textOf(resource, quantityMilliValue(value)), quantityMilliValue(value)];
     return { kind: 'load', name, value: text, share: shareOf(size, sizeOf(target)) };
   };
-  return [row(resource, current), row(words.target, target), outlookOf(subject, scaler, metric, status)];
+  return [
+    row(resource, current),
+    row(words.target, target),
+    watched(subject.world, () => outlookOf(subject, scaler, metric, status)),
+  ];
 }
 
 /** Its state in words: why it cannot work, where its pods are heading, or else their range. */

@@ -5,6 +5,7 @@ import { findKind } from '../../../../sim/k8s/api/kinds.ts';
 import type { Pod as ApiPod, KubeObject } from '../../../../sim/k8s/api/types.ts';
 import { all, idOf, textAt, textsAt, valuesAt } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
+import { watched } from '../../watched.ts';
 import { securityOfNamespace } from '../pod-security.ts';
 import { type Detail, type Shape, type State, type Thing, unrevealed } from '../thing.ts';
 import { loadDetailsOf } from './autoscaler.ts';
@@ -94,7 +95,7 @@ function contentOf(subject: Subject, object: KubeObject, shape: Shape, status: S
     case 'volume': {
       const word =
         status.word === 'Bound' ? textAt(object, 'spec.capacity.storage') : withSize('spec.capacity.storage');
-      return { word, details: filesOfVolume(subject, object) };
+      return { word, details: watched(subject.world, () => filesOfVolume(subject, object)) };
     }
     case 'role':
       return { details: firstRows(valuesAt(object, 'rules').map(detailOfRule), words) };
@@ -127,5 +128,9 @@ function detailOfRule(rule: unknown): Detail {
 
 /** The values, mounts and files that a pod's containers really have. @param pod  may have been deleted a moment ago */
 export function usedDetailsOf(subject: Subject, pod: ApiPod): Detail[] {
-  return [...valueDetailsOf(subject, pod), ...mountDetailsOf(subject, pod), ...fileDetailsOf(subject, pod)];
+  return [
+    ...valueDetailsOf(subject, pod),
+    ...mountDetailsOf(subject, pod),
+    ...watched(subject.world, () => fileDetailsOf(subject, pod)),
+  ];
 }

@@ -6,7 +6,7 @@ import type { KubeObject } from '../../../../sim/k8s/api/types.ts';
 import { causesOf } from '../../subject/entries.ts';
 import { targetOf, textAt, valuesAt } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
-import { isRecent, secondsSince } from '../ages.ts';
+import { isRecent, isYounger } from '../ages.ts';
 import { broken, type Detail, emptyPlace, good, isFault, type State, unrevealed, warning, working } from '../thing.ts';
 import { excerptOf } from './excerpt.ts';
 import { usersOf } from './references.ts';
@@ -60,7 +60,8 @@ function settledStatusOf(subject: Subject, object: KubeObject): State {
   if (failed) return broken(kind === 'Node' ? 'NotReady' : words.not(textAt(failed, 'type')));
   if (at('spec.unschedulable') === 'true') return warning('SchedulingDisabled');
   if (at('status.readyToUse') === 'false') return warning('READYTOUSE false');
-  if (secondsSince(subject.world, at('status.renewalTime')) > 60) return warning(words.overdue);
+  const renewal = at('status.renewalTime');
+  if (renewal !== '' && !isYounger(subject.world, renewal, 60)) return warning(words.overdue);
   if (at('spec.type') === 'LoadBalancer' && valuesAt(object, 'status.loadBalancer.ingress').length === 0)
     return warning('EXTERNAL-IP <pending>');
   if (kind === 'Gateway' && at('status.addresses.value') === '') return warning(words.without('ADDRESS'));

@@ -9,6 +9,7 @@ import { SECOND } from '../../../../sim/lib/units.ts';
 import { hasEntry } from '../../subject/entries.ts';
 import { keyOf } from '../../subject/pods.ts';
 import { commandOfStep, type Subject } from '../../subject/subject.ts';
+import { isBefore } from '../../watched.ts';
 import { isPod } from '../ages.ts';
 import { hadFiles, lostSeconds } from '../objects/files.ts';
 
@@ -23,8 +24,9 @@ export function isDeleted({ kernel }: World, pod: Pod): boolean {
 }
 
 /** The deletions of pods that have ended in the last seconds, oldest first. */
-export function deletionsWithin({ kernel, now }: World, seconds: number) {
-  return [...podDeletionsOf(kernel.state).values()].filter(({ end }) => end && now - end.at < seconds * SECOND);
+export function deletionsWithin(world: World, seconds: number) {
+  const deletions = [...podDeletionsOf(world.kernel.state).values()];
+  return deletions.filter(({ end }) => end && isBefore(world, end.at + seconds * SECOND));
 }
 
 const lastGone = memoizeLast<Pod[]>();
@@ -39,15 +41,16 @@ export function justDeletedPods(subject: Subject): Pod[] {
   const { entries, focus, world } = subject;
   if (focus?.isSecret) return [];
   const { state } = world.kernel;
-  const seconds = (world.now - (focus?.beganAtUs ?? 0)) / SECOND;
+  const beganAtUs = focus?.beganAtUs ?? 0;
   const forFiles = hasEntry(entries, 'volumes') ? lostSeconds : 0;
   const changed = focus?.lesson.mode === 'learn' ? commandOfStep(subject)?.changed : undefined;
-  return lastGone([state, state.steps, state.now, seconds, forFiles, changed, changed?.size], () =>
-    deletionsWithin(world, seconds)
+  return lastGone([state, state.steps, state.now, beganAtUs, forFiles, changed, changed?.size], () =>
+    [...podDeletionsOf(state).values()]
       .filter(({ end, object: { name, namespace, uid } }) => {
-        const age = (world.now - (end?.at ?? 0)) / SECOND;
+        if (!end || end.at <= beganAtUs) return false;
+        const isWithin = (seconds: number) => isBefore(world, end.at + seconds * SECOND);
         const isOfCommand = uid !== undefined && changed?.get(`pod/${namespace}/${name}`)?.object?.uid === uid;
-        return age < goneSeconds || isOfCommand || (age < forFiles && hadFiles(world, uid));
+        return isOfCommand || isWithin(goneSeconds) || (isWithin(forFiles) && hadFiles(world, uid));
       })
       .slice(-mostGone)
       .flatMap(({ object: { name, namespace } }) => {

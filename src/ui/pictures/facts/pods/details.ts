@@ -11,7 +11,8 @@ import type { Health } from '../../../words/health.ts';
 import { neutraliseLine } from '../../../words/line.ts';
 import { hasEntry } from '../../subject/entries.ts';
 import type { Subject } from '../../subject/subject.ts';
-import { secondsSince } from '../ages.ts';
+import { watched } from '../../watched.ts';
+import { isRecent } from '../ages.ts';
 import { loadOfPod } from '../objects/autoscaler.ts';
 import { usedDetailsOf } from '../objects/object-of.ts';
 import { securityOfPod } from '../pod-security.ts';
@@ -41,14 +42,20 @@ export function detailsOfPod(subject: Subject, pod: Pod): Detail[] {
   // A pod that is being deleted gets neither requests nor restarts, whatever its probes say.
   const probes = pod.metadata.deletionTimestamp
     ? []
-    : orNone(subject, 'probes', 'probe', probesOf(subject, pod), podWords[language].noProbes);
+    : orNone(
+        subject,
+        'probes',
+        'probe',
+        watched(world, () => probesOf(subject, pod)),
+        podWords[language].noProbes,
+      );
   return [
     ...containersOf(subject, pod),
     ...outer,
     ...probes,
     ...securityOfPod(subject, pod),
     ...resourcesOf(subject, pod),
-    ...loadOfPod(subject, pod),
+    ...watched(world, () => loadOfPod(subject, pod)),
     ...usedDetailsOf(subject, pod),
   ];
 }
@@ -59,9 +66,7 @@ export function detailsOfTemplate({ containers }: PodSpec): Detail[] {
 }
 
 export function hasJustRestarted({ world }: Subject, pod: Pod): boolean {
-  return statusesOf(pod).some(
-    ({ lastState }) => Math.abs(secondsSince(world, lastState?.terminated?.finishedAt)) < restartSeconds,
-  );
+  return statusesOf(pod).some(({ lastState }) => isRecent(world, lastState?.terminated?.finishedAt, restartSeconds));
 }
 
 function plain(kind: DetailKind, value: string): Detail {
@@ -128,7 +133,7 @@ function resourcesOf(subject: Subject, pod: Pod): Detail[] {
   };
   const requested = row('requests', requests['cpu'], requests['memory']);
   if (requested.length === 0 && !hasEntry(subject.entries, 'resources')) return [];
-  const use = memoryUseOf(subject, pod, limits['memory']);
+  const use = watched(subject.world, () => memoryUseOf(subject, pod, limits['memory']));
   return [
     ...orNone(subject, 'resources', 'resource', requested, words.noRequests),
     ...use,

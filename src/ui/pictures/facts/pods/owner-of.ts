@@ -13,6 +13,7 @@ import { neutraliseLine } from '../../../words/line.ts';
 import { all, idOf, targetOf } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { podsOfWorkload, type WorkloadObject } from '../../subject/workloads.ts';
+import { keepsChanging } from '../../watched.ts';
 import { isRecent, oldestFirst } from '../ages.ts';
 import { refusedLevelOf } from '../pod-security.ts';
 import { printedRemark, remark } from '../remark.ts';
@@ -209,6 +210,7 @@ function cronJobOf(subject: Subject, cronJob: CronJob): Owner {
   const jobs = all(world, 'Job', cronJob.metadata.uid ?? '-').sort(oldestFirst);
   const owners = jobs.slice(-mostJobs).map((job) => jobOf(subject, job));
   const parsed = parseCron(schedule, timeZone);
+  keepsChanging(world);
   const leftMs = parsed.ok ? untilNextMs(cronJob, parsed.schedule, wallMs(world.kernel.state, 'laptop')) : undefined;
   const next = leftMs === undefined ? [] : [formatDuration(Math.max(1_000, leftMs) * 1_000)];
   const words = podWords[language];

@@ -7,7 +7,7 @@ import type { World } from '../../../../sim/cluster/world.ts';
 import type { Pod as ApiPod } from '../../../../sim/k8s/api/types.ts';
 import { podView } from '../../../cluster/cluster-view.ts';
 import type { Subject } from '../../subject/subject.ts';
-import { isRecent, secondsSince } from '../ages.ts';
+import { isRecent, isYounger, patienceSeconds } from '../ages.ts';
 import { broken, emptyPlace, good, type Pod, warning, working } from '../thing.ts';
 import { isDeleted } from './deleted.ts';
 import { podWords } from './words.ts';
@@ -62,7 +62,7 @@ function reportedStateOf({ focus, language, world }: Subject, pod: ApiPod): PodS
   // For its last second, a server's pod is printed as Completed or Error, which a picture would show as a finished or a failed one.
   const hasEnded = isOver(pod) && deletionTimestamp !== undefined && pod.spec.restartPolicy === 'Always';
   if (state === 'Terminating' || (hasEnded && !focus?.isSecret)) {
-    const isStuck = secondsSince(world, deletionTimestamp) > 0 && !isRecent(world, deletionTimestamp);
+    const isStuck = deletionTimestamp !== undefined && !isYounger(world, deletionTimestamp, patienceSeconds);
     return { lifecycle: 'leaving', health: isStuck ? 'warning' : 'off', word: 'Terminating' };
   }
   if (health === 'good')

@@ -11,7 +11,7 @@ import { hasEntry } from '../../subject/entries.ts';
 import { targetOf, textAt, textsAt, valuesAt } from '../../subject/objects.ts';
 import { serviceNamed } from '../../subject/services.ts';
 import type { Subject } from '../../subject/subject.ts';
-import { secondsSince } from '../ages.ts';
+import { isYounger } from '../ages.ts';
 import { objectThingOf } from '../objects/object-of.ts';
 import { broken, type Detail, good, type State, type Thing, warning, working } from '../thing.ts';
 import type { Caller } from './callers.ts';
@@ -57,7 +57,7 @@ export function entranceThingOf(subject: Subject, entry: string, callers: readon
 }
 
 export function isNew(world: World, { metadata }: KubeObject): boolean {
-  return secondsSince(world, metadata.creationTimestamp) < patienceSeconds;
+  return isYounger(world, metadata.creationTimestamp, patienceSeconds);
 }
 
 /** The trouble that `kubectl get` prints. */

@@ -8,6 +8,7 @@ import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import { statusText } from '../../../../sim/lib/network/http.ts';
 import { all, targetOf } from '../../subject/objects.ts';
 import { podsOfEntry } from '../../subject/workloads.ts';
+import { isBefore, watched } from '../../watched.ts';
 import { isService, serviceAt, targetsOfUrl, targetsThrough } from './routes.ts';
 import { boxOfPod } from './services.ts';
 import type { TrafficWords } from './words.ts';
@@ -31,12 +32,13 @@ const remember = memoizeLast<Way[]>();
 /** The requests that have ended lately, or are known to be lost; oldest first. */
 export function recentWays(world: World): readonly Way[] {
   const { state } = world.kernel;
-  const isRecent = (way: Way) => (way.answer || hasFailed(way)) && world.now - way.at < shownUs;
-  return remember([state, state.steps, world.now, world.inputCount], () =>
-    waysOf(state)
-      .filter(isRecent)
-      .map((way) => withCallingPod(world, way)),
-  );
+  return remember([state, state.steps, world.now, world.inputCount], () => {
+    // The trace does not keep the beginning and the end of a program's request.
+    watched(world, () => state.recording.roots.map(({ end, id }) => [id, end?.at]));
+    return waysOf(state)
+      .filter((way) => (way.answer || hasFailed(way)) && isBefore(world, way.at + shownUs))
+      .map((way) => withCallingPod(world, way));
+  });
 }
 
 /** A trial sends its requests from the address of a pod, without a process in it. */

@@ -5,6 +5,7 @@ import { hasFailed, isCommand, type Way } from '../../../../sim/cluster/observe/
 import type { World } from '../../../../sim/cluster/world.ts';
 import { serviceNamed } from '../../subject/services.ts';
 import type { Subject } from '../../subject/subject.ts';
+import { isBefore } from '../../watched.ts';
 import { isBuilding } from '../objects/status.ts';
 import { withoutSecret } from '../secrets.ts';
 import { lastChangeUs } from './changes.ts';
@@ -63,7 +64,7 @@ export function resultOf(subject: Subject, sender: Sender): Result | undefined {
 function isOutlived(subject: Subject, sender: Sender, way: Way): boolean {
   const { world } = subject;
   const endUs = way.endedAt ?? world.now;
-  if ((!isCommand(way.from) || sender.loop) && world.now - endUs < freshUs) return false;
+  if ((!isCommand(way.from) || sender.loop) && isBefore(world, endUs + freshUs)) return false;
   // Two visitors can be compared only if the request of one leaves the result of the other.
   const isOtherVisitor = (pod: string) =>
     pod !== sender.from &&
@@ -81,7 +82,7 @@ function isOutlived(subject: Subject, sender: Sender, way: Way): boolean {
 /** Whether the client's log calls its last judged answer a failure. A failure that it logs at another time is a request without an answer. */
 function hasRefusedPage(world: World, { client, requests }: Sender): boolean {
   // One line of the log may stand for several requests.
-  const hasJustFailed = (way: Way) => hasFailed(way) && world.now - (way.endedAt ?? way.at) < 2 * freshUs;
+  const hasJustFailed = (way: Way) => hasFailed(way) && isBefore(world, (way.endedAt ?? way.at) + 2 * freshUs);
   if (client === undefined || requests.some(hasJustFailed)) return false;
   const lines = clientLinesOf(world, client, lastLines);
   const lineAfter = ({ at, endedAt = at }: Way) =>

@@ -9,6 +9,7 @@ import {
 } from '../../../../sim/cluster/observe/requests/ways.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { Subject } from '../../subject/subject.ts';
+import { isBefore, keepsChanging } from '../../watched.ts';
 import { revisionsOverTime } from '../pods/pod-of.ts';
 import { isPastSecret } from '../pods/revisions.ts';
 import type { Visit, Visitor } from '../thing.ts';
@@ -46,7 +47,7 @@ const jitterUs = 100_000;
 
 /** Whether a program of this machine or pod has lately sent requests again and again. */
 export function keepsCalling(world: World, from: string): boolean {
-  const latest = ofPrograms(world, from).filter(({ at }) => world.now - at < shownUs);
+  const latest = ofPrograms(world, from).filter(({ at }) => isBefore(world, at + shownUs));
   return latest.length >= shortestStrip && (latest.at(-1)?.at ?? 0) - (latest[0]?.at ?? 0) > slackUs;
 }
 
@@ -94,6 +95,7 @@ function isWaiting(way: Way, from: string): boolean {
  */
 export function stripBySecond(subject: Subject, from: string, client: string | undefined, loop?: string): Strip {
   const { world } = subject;
+  keepsChanging(world);
   const sent = loop ? ofCommands(world, from).filter(({ address }) => address === loop) : ofPrograms(world, from);
   // The kubelet removes the log of a deleted pod.
   const lines = client === undefined ? [] : clientLinesOf(world, client, mostLines);

@@ -8,6 +8,7 @@ import { hasFailed } from '../../../../sim/cluster/observe/requests/ways.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { targetOf } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
+import { isBefore } from '../../watched.ts';
 import { isPod } from '../ages.ts';
 import { remark } from '../remark.ts';
 import { broken, good, type Link, type Pod, type State, type Thing, type Trip, unrevealed, warning } from '../thing.ts';
@@ -140,7 +141,7 @@ function stateOfWire({ language, world }: Subject, service: string, wiring: Wiri
   if (wire.isBlocked || isStopped) return { ...broken(words.blocked), isFiltered: true };
   const isSuspect = caller?.visitor.health === 'broken' && wiring.wires.length <= mostExamined;
   if (isSuspect && isClosed(world, service, end.key)) return broken(words.refused);
-  const hasLost = last && isLost(lastLegOf(last)) && world.now - (last.endedAt ?? world.now) < blamedUs;
+  const hasLost = last && isLost(lastLegOf(last)) && isBefore(world, (last.endedAt ?? world.now) + blamedUs);
   if (hasLost || (caller?.node && isCut(network, caller.node, node))) return broken(words.noAnswer);
   return wire.isStale ? warning(words.oldRules) : good('');
 }
@@ -164,7 +165,7 @@ function tripsOf(subject: Subject, caller: Caller, ends: ReadonlyMap<string, End
   const leadsAway =
     name.startsWith('dns/') && isService(next) && !reachedByName(subject, name, [caller]).includes(next);
   return requests
-    .filter((way) => way.port !== 0 && world.now - (way.endedAt ?? way.at) < tripUs)
+    .filter((way) => way.port !== 0 && isBefore(world, (way.endedAt ?? way.at) + tripUs))
     .map((way) => {
       const { pod } = lastLegOf(way).server ?? {};
       const isAtProxy = way.route !== undefined && lastLegOf(way) === way;

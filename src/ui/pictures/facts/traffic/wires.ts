@@ -11,6 +11,7 @@ import { splitHostPort } from '../../../../sim/lib/address.ts';
 import { hostsOf } from '../../subject/hosts.ts';
 import { textAt, valuesAt } from '../../subject/objects.ts';
 import { podsOfEntry } from '../../subject/workloads.ts';
+import { isBefore } from '../../watched.ts';
 import { isTrouble } from '../thing.ts';
 import type { Caller } from './callers.ts';
 import { type Endpoint, endpointsOf, readySinceUs } from './services.ts';
@@ -77,7 +78,7 @@ export function wiringOf(world: World, target: string, callers: readonly Caller[
 
 /** Whether kube-proxy has had the time to write its rule. */
 function isSettled(world: World, { isReady, pod }: Endpoint): boolean {
-  return isReady && (pod === undefined || world.now - readySinceUs(world, pod) > settlingUs);
+  return isReady && (pod === undefined || !isBefore(world, readySinceUs(world, pod) + settlingUs));
 }
 
 /** A new connection to each port. The rules of a deleted Service may be left, at the address that it had. */

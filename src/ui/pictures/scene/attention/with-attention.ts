@@ -6,6 +6,7 @@ import { matchesSelector } from '../../../../sim/k8s/api/selector.ts';
 import { SECOND } from '../../../../sim/lib/units.ts';
 import type { Mark } from '../../subject/last-command.ts';
 import { commandOfStep, type Subject } from '../../subject/subject.ts';
+import { isBefore } from '../../watched.ts';
 import type { ClusterScene } from '../cluster-scene.ts';
 import { drawnThingsOf } from '../drawn-things.ts';
 import { mentionsIn } from './mentions.ts';
@@ -43,6 +44,6 @@ function isStillTrue(mark: Mark | undefined, { kernel, now }: World): boolean {
   return !mark.selector || matchesSelector(mark.selector, metadata.labels);
 }
 
-function isRecent(mark: Mark | undefined, { now }: World): boolean {
-  return mark !== undefined && mark.atUs <= now && now < mark.atUs + changeLastsUs;
+function isRecent(mark: Mark | undefined, world: World): boolean {
+  return mark !== undefined && mark.atUs <= world.now && isBefore(world, mark.atUs + changeLastsUs);
 }

@@ -7,6 +7,7 @@ import { isChange, type World } from '../../../../sim/cluster/world.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { SECOND } from '../../../../sim/lib/units.ts';
 import type { Subject } from '../../subject/subject.ts';
+import { isBefore } from '../../watched.ts';
 import { type Note, thingsOf } from '../cluster-scene.ts';
 import { isOfCluster, type Scene } from '../scene.ts';
 import { sceneWordsIn } from '../spoken-words.ts';
@@ -27,7 +28,7 @@ export function withMoments(present: Scene, subject: Subject): Scene {
   const { moments = [], showsCauses = false } = focus ?? {};
   const placeOf = (target: string) => placeFor(scene, target, world);
   // The timeline may show a moment before a repair.
-  const isMended = ({ repair }: Moment) => repair !== undefined && repair.atUs <= world.now;
+  const isMended = ({ repair }: Moment) => repair !== undefined && !isBefore(world, repair.atUs);
   const repairs = moments.flatMap((moment) =>
     moment.repair && isMended(moment) && (isSolved || !isDeletedSince(scene, moment, world))
       ? noteOfRepair(placeOf, moment, moment.repair, language)
@@ -71,7 +72,7 @@ function isJustAsSolved({ focus, world }: Subject): boolean {
 function isComingLater({ focus, world }: Subject): boolean {
   const goals = Object.keys(focus?.lesson.goals ?? {}).map((id) => focus?.goals[id]);
   const open = goals.filter((goal) => goal?.since === undefined).map((goal) => goal?.expectedAt ?? Number.NaN);
-  return Math.max(...open) - world.now >= longWaitUs;
+  return isBefore(world, Math.max(...open) - longWaitUs);
 }
 
 function noteToWait(placeOf: PlaceOf, { at = '' }: Moment, language: Language): Note {

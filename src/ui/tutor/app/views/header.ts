@@ -47,23 +47,28 @@ export function headerOf(model: ViewModel): Header {
   if (policy.clock === 'countdown' && exam) return examHeader(exam, model);
   if (textPage) return { items: [{ role: 'title', text: textPage.title }] };
   if (lesson) return lessonHeader(lesson, model);
+  const clock = cluster.clock();
   return {
     items: [
       { role: 'title', text: text.home.sandbox },
       { role: 'subject', text: cluster.cluster().name },
-      clockItem(clockCell(cluster.clock(), text)),
+      ...(runsAsUsual(clock) && !clock.isSeeking ? [] : [clockItem(clockCell(clock, text))]),
     ],
   };
 }
 
-/** A lesson has a clock only while time does not run as usual. */
+/** A header has a clock only while time does not run as usual, so that nothing ticks on a quiet screen. */
+function runsAsUsual({ isPaused, speed }: Pick<ClockView, 'isPaused' | 'speed'>): boolean {
+  return !isPaused && speed === 1;
+}
+
 function lessonHeader(lesson: LessonView, model: ViewModel): Header {
   const { clock } = model.text;
   const { isPaused, speed } = model.cluster.clock();
   const position = positionOf(model);
   const items: HeaderItem[] = [{ role: 'title', text: lesson.title }];
   if (lesson.subject !== '') items.push({ role: 'subject', text: lesson.subject });
-  if (isPaused || speed !== 1)
+  if (!runsAsUsual({ isPaused, speed }))
     items.push(
       clockItem([
         toned('warning', isPaused ? `■ ${lesson.holdsClock ? clock.held : clock.paused}` : clock.speed(speed)),

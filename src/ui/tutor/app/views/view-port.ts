@@ -17,6 +17,8 @@ export interface ViewPort {
   readonly isAnswerLong?: (model: ViewModel) => boolean;
   /** Whether a long output has the picture's rows now. */
   readonly isPictureAway?: () => boolean;
+  /** Whether the passing of time has changed nothing that the last frame shows, apart from the lesson. Without it, each second gets a frame. */
+  readonly holdsStill?: () => boolean;
   /** The recent changes are a page of the text, and no note in the output. */
   readonly hasPageOfChanges?: boolean;
   /** New terms are underlined in the text, which a remark explains once. */

@@ -150,7 +150,7 @@ export class OpenLesson {
     this.#language = language;
     const [run, { extension }] = [this.#run, this];
     // Reading the watchers' revision notices a rewind, which may change the state.
-    const revisions = [run.watchers.revision, this.cluster.revision, extension?.revision];
+    const revisions = [run.watchers.revision, this.cluster.revision, this.cluster.second, extension?.revision];
     const { lesson, state } = run;
     // The pause between two hints passes in real time.
     const hintInSeconds = state.hints.length > 0 && Math.ceil(run.hintInMs() / 1_000);
