@@ -215,6 +215,8 @@ export function fakeProvider(): ClusterProvider & { view: ClusterView } {
     crashes: [],
     revealed: { files: [], unread: [], used: [], isCopy: false },
     shared: () => undefined,
+    name: fakeCluster.name,
+    second: 0,
     cluster: () => provider.view,
     trace: (count: number) => trace.slice(-count),
     traffic: () => traffic,

@@ -10,6 +10,10 @@ const IN_CI = ['first-service'];
 /** Most things in a picture last ten seconds, and a request two minutes. */
 const pauses = [...Array(14).fill(1), 20, 40, 50];
 
+/** The next step runs the other commands. */
+const endsSoon = (line) =>
+  /^(curl|kubectl (apply|create|exec|get|label|scale|set)) /.test(line) && !/ (-it|-w|--watch)\b|\n/.test(line);
+
 for (const lesson of sweep(
   lessons.filter(({ project }) => !project),
   ({ id }) => IN_CI.includes(id),
@@ -25,8 +29,7 @@ for (const lesson of sweep(
     await played.settled();
     const { read } = DrawingMemo.prototype;
     for (const { id } of lesson.steps.slice(0, -1)) {
-      for (const line of played.app.model().lesson.commands.filter((each) => /^(curl|kubectl (?!edit))/.test(each)))
-        if (!/ (-it|-w|-f|--watch|port-forward|wait|status)( |$)/.test(line)) await played.run(line);
+      for (const line of played.app.model().lesson.commands) if (endsSoon(line)) await played.run(line);
       const { cluster } = played.tutor;
       cluster.slowly.stop();
       for (const [index, seconds] of pauses.entries()) {

@@ -48,6 +48,8 @@ export interface ShellCommands {
 
 /** A running cluster. All returned views are snapshots. */
 export interface ClusterProvider extends ClockControls {
+  /** That of its file, or one such as `small`. */
+  readonly name: string;
   /** Changes whenever a view may have changed by more than the passing of time. */
   readonly revision: number;
   /** The cluster's time in whole seconds. Heartbeats, probes and leases change nothing on the screen that cannot wait for the next one. */

@@ -147,6 +147,10 @@ export class WorldProvider implements ClusterProvider {
     this.attach = attach && ((directory, isShown) => attach(gateway, directory, isShown));
   }
 
+  get name(): string {
+    return this.world.spec.name;
+  }
+
   get revision(): number {
     const ofWorld = this.world.kernel.trace.notableCount;
     return ofWorld + this.#timeTravels + this.#clock.revision + this.slowly.revision + this.#footprints.revision;

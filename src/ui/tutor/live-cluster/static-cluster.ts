@@ -14,6 +14,7 @@ function staticCluster(): ClusterProvider {
   return {
     ...clock,
     pauses: new PauseHolders(clock),
+    name: '',
     revision: 0,
     second: 0,
     repro: '',

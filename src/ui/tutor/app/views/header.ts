@@ -51,7 +51,7 @@ export function headerOf(model: ViewModel): Header {
   return {
     items: [
       { role: 'title', text: text.home.sandbox },
-      { role: 'subject', text: cluster.cluster().name },
+      { role: 'subject', text: cluster.name },
       ...(runsAsUsual(clock) && !clock.isSeeking ? [] : [clockItem(clockCell(clock, text))]),
     ],
   };

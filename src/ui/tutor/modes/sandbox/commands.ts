@@ -91,7 +91,7 @@ export function menuCommands(
       typeof path === 'string' ? [...gaps, words().demoSaved(quotePath(path))].join(' ') : aboutSaving().problem(path),
     );
   };
-  const proposedName = () => `${tutor.cluster.cluster().name}-${timeNow()}`;
+  const proposedName = () => `${tutor.cluster.name}-${timeNow()}`;
   const saveAs = async (name: string) => {
     const path = saveMoment(files, directory, name, tutor.cluster.save(keyFolder()));
     if (typeof path !== 'string') return tutor.say(`${aboutSaving().problem(path)} ${words().unsaved}`);

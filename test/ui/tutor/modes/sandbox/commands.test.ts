@@ -26,7 +26,7 @@ const base = (spy: Spy): Parts => ({
   cluster: {
     faults: faults(),
     clock: () => ({ atUs: 5_000_000 }),
-    cluster: () => ({ name: 'small' }),
+    name: 'small',
     save: () => '{}',
   },
   shell: spies(spy, 'submit suggest'),
