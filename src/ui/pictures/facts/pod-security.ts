@@ -46,7 +46,6 @@ export function securityOfPod(subject: Subject, pod: Pod): Detail[] {
  * @returns the level of the workload's template, if its controller has failed to create a pod and the enforced level forbids that template
  */
 export function refusedLevelOf(subject: Subject, workload: KubeObject, template: Template): Detail | undefined {
-  if (subject.focus?.isSecret) return undefined;
   const enforced = rulesIn(subject, workload).filter(({ mode }) => mode === 'enforce');
   if (enforced.every((rule) => meets(template, rule))) return undefined;
   const { namespace, uid } = workload.metadata;

@@ -5,13 +5,13 @@ import { usersOf } from '../facts/objects/references.ts';
 import { justDeletedPods } from '../facts/pods/deleted.ts';
 import type { DetailKind } from '../facts/thing.ts';
 import { urlOfVariable } from '../facts/traffic/callees.ts';
-import { hasName, isService, targetsOfUrl } from '../facts/traffic/routes.ts';
-import { backendsOf } from '../facts/traffic/services.ts';
+import { hasName, isService } from '../facts/traffic/routes.ts';
+import type { View } from '../facts/view.ts';
 import { effectsOf, hasEntry, isOfMachines, targetsOfEntries } from '../subject/entries.ts';
 import { hostsOf } from '../subject/hosts.ts';
 import { targetOf } from '../subject/objects.ts';
 import type { Subject } from '../subject/subject.ts';
-import { accessoriesIn, applicationsIn, customObjectsIn, exists, touchesSince } from '../subject/touched.ts';
+import { applicationsIn, customObjectsIn, exists, touchesSince } from '../subject/touched.ts';
 import { matchesPattern, partsOfEntry, targetsOfPods } from '../subject/workloads.ts';
 import { type Arranged, type Arrangement, isAboutPicking } from './cluster-scene.ts';
 
@@ -20,7 +20,7 @@ const mostOfEntry = 24;
 const mostTouched = 8;
 
 /** @returns the targets of the objects that the entries name and that the user has touched, the most important first */
-export function chosenOf(subject: Subject): string[] {
+export function chosenOf(subject: View): string[] {
   return [...new Set([...namedOf(subject), ...(showsAllMade(subject) ? madeOf(subject) : touchedOf(subject))])];
 }
 
@@ -31,12 +31,12 @@ export function showsAllMade({ entries, focus }: Subject): boolean {
 }
 
 /** The targets that the entries name, in their order. They need not exist. */
-export function namedOf(subject: Subject): string[] {
+export function namedOf(subject: View): string[] {
   const { entries } = subject;
   return [...new Set(entries.flatMap((entry, index) => targetsOfEntry(subject, entry, entries.slice(0, index))))];
 }
 
-function targetsOfEntry(subject: Subject, entry: Entry, before: readonly Entry[]): string[] {
+function targetsOfEntry(subject: View, entry: Entry, before: readonly Entry[]): string[] {
   switch (entry.kind) {
     case 'object':
       return [entry.target];
@@ -55,13 +55,13 @@ function targetsOfEntry(subject: Subject, entry: Entry, before: readonly Entry[]
   }
 }
 
-function callerIn({ world }: Subject, entry: Entry): string[] {
+function callerIn({ world }: View, entry: Entry): string[] {
   if (entry.kind === 'client') return world.kernel.state.hosts.has(entry.name) ? [entry.name] : [];
   return entry.kind === 'object' && entry.target.startsWith('pod/') ? [entry.target] : [];
 }
 
 /** If there are none, the entry itself stands for the pods that are missing. */
-function podsNamed(subject: Subject, entry: string): string[] {
+function podsNamed(subject: View, entry: string): string[] {
   const { namespace, name } = partsOfEntry(entry);
   const gone = justDeletedPods(subject).filter(
     ({ metadata }) =>
@@ -73,42 +73,37 @@ function podsNamed(subject: Subject, entry: string): string[] {
   return targets.length > 0 || name === '' ? targets : [`pods/${namespace}/${name}`];
 }
 
-/** While the cause is secret, a backend that does not exist would give it away. */
-function wayOfUrl({ focus, world }: Subject, url: string, from: string): string[] {
-  return targetsOfUrl(world, url, from).filter(
-    (target, index) => !target.startsWith('node/') && (!focus?.isSecret || index === 0 || exists(world, target)),
-  );
+function wayOfUrl({ facts, world }: View, url: string, from: string): string[] {
+  return facts.targetsOfUrl(world, url, from).filter((target) => !target.startsWith('node/'));
 }
 
 /** The way to the URL in a Deployment's variable. */
-function wayOfVariable(subject: Subject, entry: Entry): string[] {
+function wayOfVariable(subject: View, entry: Entry): string[] {
   const { from = '', url = '' } = urlOfVariable(subject.world, entry) ?? {};
   return url === '' ? [] : [...(hasName(url) ? ['dns'] : []), ...wayOfUrl(subject, url, from)];
 }
 
 /** The last touched first. A project's programs work on custom objects, which stand before what they own. */
-export function madeOf(subject: Subject): string[] {
-  const { focus, world } = subject;
-  if (focus?.isSecret) return applicationsIn(world);
+export function madeOf(subject: View): string[] {
+  const { facts, focus, world } = subject;
   const touched = touchesSince(world, focus?.beganAtUs ?? 0).map(({ target }) => target);
   const custom = focus?.programs?.length ? customObjectsIn(world) : [];
   // An application brings an account for each workload, and these would take the workloads' places.
   const isAccountInUse = (target: string) => target.startsWith('serviceaccount/') && usersOf(world, target).length > 0;
   const existing = touched.filter((target) => isThere(subject, target) && !isAccountInUse(target));
-  return [...new Set([...custom, ...existing, ...applicationsIn(world), ...accessoriesIn(world)])];
+  return [...new Set([...custom, ...existing, ...applicationsIn(world), ...facts.accessoriesIn(world)])];
 }
 
 /**
  * In the order of their first change, so that each keeps its place. A talk's stage draws all pods anyway.
  * The subject of an earlier step makes room for the present one, until it is touched again.
- * While the cause is secret there are none, because a script or a file that the learner was told to use may be the cause.
  */
-function touchedOf(subject: Subject): string[] {
-  const { entries, focus, world } = subject;
-  if (hasEntry(entries, 'stage') || focus?.beganAtUs === undefined || focus.isSecret) return [];
+function touchedOf(subject: View): string[] {
+  const { entries, facts, focus, world } = subject;
+  if (hasEntry(entries, 'stage') || focus?.beganAtUs === undefined) return [];
   const { earlierEntries = [], stepBeganAtUs = 0 } = focus;
   const earlier = namedOf({ ...subject, entries: [...new Set(earlierEntries)].map(parseEntry) }).flatMap((target) =>
-    isService(target) ? [target, ...backendsOf(world, target)] : target,
+    isService(target) ? [target, ...facts.backendsOf(world, target)] : target,
   );
   return touchesSince(world, focus.beganAtUs)
     .filter(({ lastUs, target }) => (lastUs >= stepBeganAtUs || !earlier.includes(target)) && isThere(subject, target))
@@ -117,11 +112,11 @@ function touchedOf(subject: Subject): string[] {
     .map(({ target }) => target);
 }
 
-function isThere(subject: Subject, target: string): boolean {
+function isThere(subject: View, target: string): boolean {
   return exists(subject.world, target) || justDeletedPods(subject).some((pod) => targetOf(pod) === target);
 }
 
-export function chosenDetailsOf(subject: Subject): Pick<Arranged, 'askedDetails' | 'furtherDetails'> {
+export function chosenDetailsOf(subject: View): Pick<Arranged, 'askedDetails' | 'furtherDetails'> {
   const { entries, focus, world } = subject;
   const chosen = chosenOf(subject);
   const effects = effectsOf(entries, [...namedOf(subject), ...(showsAllMade(subject) ? chosen.slice(0, 1) : [])]);

@@ -2,7 +2,9 @@
 import type { Component, Owner, Pods, Thing, Visitor } from '../facts/thing.ts';
 import type { ClusterScene, Group } from './cluster-scene.ts';
 
-type Change = (thing: Thing) => Partial<Omit<Thing, 'key' | 'shape'> & Pick<Visitor, 'answer'>>;
+type Change = (
+  thing: Thing,
+) => Partial<Omit<Thing, 'key' | 'shape'> & Pick<Visitor, 'answer' | 'shares' | 'visits'> & Pick<Owner, 'revision'>>;
 
 export function mapThings<Scene extends ClusterScene>(scene: Scene, change: Change): Scene {
   const one = <Each extends Thing>(thing: Each): Each => ({ ...thing, ...change(thing) });

@@ -1,6 +1,6 @@
 /** The one function from a cluster to its scene. */
 
-import { hasEntry } from '../subject/entries.ts';
+import { hasEntry, hasStage } from '../subject/entries.ts';
 import type { Subject } from '../subject/subject.ts';
 import { withAttention } from './attention/with-attention.ts';
 import { byNodeOf } from './by-node/by-node-of.ts';
@@ -32,7 +32,7 @@ export function stageOf(subject: Subject, isWhole = false): ByNodeScene {
 
 /** Whether the step asks for the stage. */
 export function asksForStage({ entries, focus }: Subject): boolean {
-  return hasEntry(entries, 'stage') && !focus?.isSecret;
+  return hasStage(entries, focus);
 }
 
 /** Outside a lesson the own scene is always by node, and need not be computed to know that. */

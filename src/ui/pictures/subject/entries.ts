@@ -93,6 +93,11 @@ export function entriesOf({ lesson, isSecret }: Focus): Entry[] {
   return [...listed, ...(inferred.length === 0 && hasWithheld ? [parseEntry('control-plane')] : inferred)];
 }
 
+/** The stage makes solid what a request passes, which may be the cause. */
+export function hasStage(entries: readonly Entry[], focus: Focus | undefined): boolean {
+  return hasEntry(entries, 'stage') && !focus?.isSecret;
+}
+
 /** Whether the entries name the machines, or are about them. After pods, `nodes` only asks for their placement. */
 export function isOfMachines(entries: readonly Entry[]): boolean {
   if (entries[0]?.kind === 'path') return false;

@@ -38,3 +38,13 @@ export interface Focus {
   /** A close-up shows the real components, so it needs a cluster that has them. `world` is undefined until that has started. */
   readonly real?: { readonly names: readonly string[]; readonly world: World | undefined } | undefined;
 }
+
+/** Whether something is broken at this step, and the learner has to find it. */
+export function isRepair({ isSecret, moments = [] }: Focus): boolean {
+  return isSecret || moments.some(({ words }) => words !== undefined);
+}
+
+/** In a lesson that teaches, the learner has seen the earlier versions and their answers. Only the newest image is secret there. */
+export function isPastSecret({ focus }: { readonly focus: Focus | undefined }): boolean {
+  return focus?.isSecret === true && focus.lesson.mode !== 'learn';
+}

@@ -1,4 +1,5 @@
 /** Settings, volumes, roles, manifests and other objects, compared with what a real cluster holds. */
+
 import { expect, test } from 'vitest';
 import { boot, enter } from '../../../../src/lessons/start/prepare.ts';
 import { SECOND } from '../../../../src/sim/lib/units.ts';
@@ -11,6 +12,7 @@ import { podOf } from '../../../../src/ui/pictures/facts/pods/pod-of.ts';
 import type { Detail, Thing } from '../../../../src/ui/pictures/facts/thing.ts';
 import { byOwnerOf } from '../../../../src/ui/pictures/scene/by-owner/by-owner-of.ts';
 import { thingsOf } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
+import { viewOf } from '../../../../src/ui/pictures/scene/secrecy/known-view.ts';
 import type { Focus } from '../../../../src/ui/pictures/subject/focus.ts';
 import { all } from '../../../../src/ui/pictures/subject/objects.ts';
 import { subjectOf } from '../../../../src/ui/pictures/subject/subject.ts';
@@ -91,12 +93,12 @@ test('a value is in its ConfigMap, and in each pod as its container has it', asy
   world.advance(120 * SECOND);
   expect(inPod('file', 'value')).toEqual(['/one=cake (old copy)', '/day/SPECIAL=brownie']);
   expect(links([today])).toEqual(['today warning env', 'today warning file']);
-  expect(usesOf(subject(), 'pod/default/env')).toEqual({ settings: [today], claims: [] });
+  expect(usesOf(world, 'pod/default/env')).toEqual({ settings: [today], claims: [] });
 
   const secret = focusOn([today], {}, true);
   const drawn = byOwnerOf(subject(secret));
   expect([thingsOf(drawn).map(lineOf), drawn.links]).toEqual([['today; (values: ?)'], []]);
-  expect(usesOf(subject(secret), 'pod/default/env').settings).toEqual([]);
+  expect(viewOf(subject(secret)).facts.usesOf(world, 'pod/default/env').settings).toEqual([]);
 
   await type('kubectl delete configmap today');
   expect(links([today])).toEqual([]);
@@ -166,7 +168,7 @@ test('the files on a volume outlive a pod, and its own files go with it', async 
     ),
   );
   await run(`kubectl exec app -- sh -c 'echo 2 teas | tee /data/a /tmp/a /tmp/b'`);
-  const [, volume = '', ...more] = chainOf(subject(), claim);
+  const [, volume = '', ...more] = chainOf(world, claim);
   expect([line(claim), more]).toEqual(['orders: Bound', []]);
   expect(line(volume)).toMatch(/^pvc-…-\w{5}: 1Gi; a=2 teas$/);
   expect(links([claim, volume])).toEqual(['app good orders', `orders good ${volume.split('/')[2]}`]);
@@ -198,14 +200,14 @@ test('a restart loses the changes to a file of the image, and not the file', asy
 });
 
 test('a claim that is not bound leads to the volume that it is meant for, without a link', async () => {
-  const { line, links, run, subject } = await open();
+  const { line, links, run, world } = await open();
   const data = (kind: string, spec: string) =>
     create(`{ apiVersion: v1, kind: ${kind}, metadata: { name: data }, spec: { ${spec} } }`);
   await run(
     data('PersistentVolume', 'accessModes: [ReadWriteOnce], capacity: { storage: 1Gi }, hostPath: { path: /data }'),
     data('PersistentVolumeClaim', 'accessModes: [ReadWriteMany], resources: { requests: { storage: 2Gi } }'),
   );
-  const chain = chainOf(subject(), 'persistentvolumeclaim/default/data');
+  const chain = chainOf(world, 'persistentvolumeclaim/default/data');
   expect([chain.map((target) => line(target)), links(chain)]).toEqual([
     ['data: 2Gi Pending', 'data: 1Gi Available'],
     [],
@@ -225,7 +227,8 @@ test('a permission needs a binding, a role and a rule', async () => {
   const asking = (isSecret = false) =>
     focusOn(['access'], { goals: { may: { predicate, stableForSeconds: 0 } } }, isSecret);
   const drawn = (focus?: Focus) => {
-    const things = accessOf(subject(focus)).flat();
+    const view = viewOf(subject(focus));
+    const things = view.facts.accessOf(view).flat();
     return [things.map(lineOf).join(' | '), ...linksBetween(things, focus)];
   };
   expect(drawn()).toEqual(['']);
@@ -298,7 +301,7 @@ test('an overlay says what it changes in its base, and whether the cluster has t
 });
 
 test('a release has its revisions, and a custom object its columns and references', async () => {
-  const { line, links, subject, type, run } = await open();
+  const { line, links, type, run, world } = await open();
   await type('helm create shop', 'helm install shop ./shop', 'helm upgrade shop ./shop --set replicaCount=0');
   expect(line('release/default/shop')).toBe('shop: revision 2; (earlier revisions: 1)');
   await type(...Array.from({ length: 4 }, () => 'helm rollback shop 2'));
@@ -314,7 +317,7 @@ test('a release has its revisions, and a custom object its columns and reference
     create(`{ apiVersion: cafe.example/v1, kind: Roast, metadata: { name: dark }, spec: { origin: "Peru\\e[31m\\nand more", auth: { secretRef: { name: beans } } },
       status: { conditions: [{ type: Ready, status: "False" }] } }`),
   );
-  const chain = chainOf(subject(), 'roast/default/dark');
+  const chain = chainOf(world, 'roast/default/dark');
   expect(line('roast/default/dark')).toBe('dark: not Ready; origin=Peru␛[31m…');
   expect([chain[1], links(chain)]).toEqual(['secret/default/beans', ['dark good beans']]);
 });

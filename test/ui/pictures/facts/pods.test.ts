@@ -4,6 +4,7 @@ import { podOf, podsOf, revisionsOverTime, unlistedPodsOf } from '../../../../sr
 import type { DetailKind, Pod, Thing } from '../../../../src/ui/pictures/facts/thing.ts';
 import { byOwnerOf } from '../../../../src/ui/pictures/scene/by-owner/by-owner-of.ts';
 import { thingsOf } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
+import { viewOf } from '../../../../src/ui/pictures/scene/secrecy/known-view.ts';
 import { podsOfEntry, workloadNamed } from '../../../../src/ui/pictures/subject/workloads.ts';
 import { boxesOf } from '../scene/outline.ts';
 import { lessonOf, openCluster } from '../scene/path-cluster.ts';
@@ -28,12 +29,12 @@ async function open() {
     async owner(target: string, isSecret = false) {
       const object = workloadNamed(world, target);
       if (!object) throw new Error(`${target} does not exist`);
-      return ownerThingOf(await subject(lessonOf([target]), isSecret), object);
+      return ownerThingOf(viewOf(await subject(lessonOf([target]), isSecret)), object);
     },
     async pod(target: string, isSecret = false, ...entries: string[]) {
       const [object] = podsOfEntry(world, target);
       if (!object) throw new Error(`${target} does not exist`);
-      return podOf(await subject(lessonOf([target, ...entries]), isSecret), object);
+      return podOf(viewOf(await subject(lessonOf([target, ...entries]), isSecret)), object);
     },
   };
 }
@@ -128,7 +129,8 @@ test('a pod is never green while no container runs, and a container that outlive
   expect(await pod('deployment/web')).toMatchObject({ lifecycle: 'ready', word: 'still running' });
   await run();
   expect(unlistedPodsOf(await subject())).toMatchObject([{ name: 'lone', health: 'warning', word: 'still running' }]);
-  expect(unlistedPodsOf(await subject(lessonOf([]), true))).toEqual([]);
+  const secret = viewOf(await subject(lessonOf([]), true));
+  expect(secret.facts.unlistedPodsOf(secret)).toEqual([]);
   await run('ssh node-1 systemctl start kubelet');
   await type('ssh cp-1 mv /etc/kubernetes/manifests/kube-apiserver.yaml /root', 'sleep 5', 'fault inject power node-1');
   expect(await pod('deployment/web')).toMatchObject({ lifecycle: 'gone', word: 'no power' });

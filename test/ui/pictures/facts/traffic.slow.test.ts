@@ -1,4 +1,5 @@
 /** Visitors, entrances and wires, on a real cluster. */
+
 import { describe, expect, test } from 'vitest';
 import type { Predicate } from '../../../../src/lessons/format/task/goal.ts';
 import { boot, enter } from '../../../../src/lessons/start/prepare.ts';
@@ -8,10 +9,9 @@ import { calleesOf } from '../../../../src/ui/pictures/facts/traffic/callees.ts'
 import { callersOf } from '../../../../src/ui/pictures/facts/traffic/callers.ts';
 import { entranceThingOf } from '../../../../src/ui/pictures/facts/traffic/entrances.ts';
 import { backendsOf } from '../../../../src/ui/pictures/facts/traffic/services.ts';
-import { wallOf } from '../../../../src/ui/pictures/facts/traffic/wall.ts';
 import { byOwnerOf } from '../../../../src/ui/pictures/scene/by-owner/by-owner-of.ts';
 import { thingsOf } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
-import { knownTrafficOf } from '../../../../src/ui/pictures/scene/secrecy/known-links.ts';
+import { viewOf } from '../../../../src/ui/pictures/scene/secrecy/known-view.ts';
 import type { Focus } from '../../../../src/ui/pictures/subject/focus.ts';
 import { subjectOf } from '../../../../src/ui/pictures/subject/subject.ts';
 import { focusOn, lessonOf } from '../scene/path-cluster.ts';
@@ -46,9 +46,9 @@ async function open(spec = 'workers: 1') {
     world.advance(seconds * SECOND);
   };
   const look = async (lesson?: Focus['lesson'], isSecret = false, targets = ['service/default/web']) => {
-    const subject = subjectOf(world, lesson && (await focusOn(world, lesson, isSecret)), 'en');
-    const callers = callersOf(subject);
-    const traffic = knownTrafficOf(subject, callers, targets);
+    const subject = viewOf(subjectOf(world, lesson && (await focusOn(world, lesson, isSecret)), 'en'));
+    const callers = subject.facts.callersOf(subject);
+    const traffic = subject.facts.trafficOf(subject, callers, targets);
     const signs = { good: '→', unrevealed: '•', unknown: '?', warning: '▲' };
     const signOf = (health: string) => Object.entries(signs).find(([each]) => each === health)?.[1] ?? '✗';
     return {
@@ -91,7 +91,9 @@ describe('a Service', { timeout: 60_000 }, () => {
 
   test('has the pods that it really picks, and while that is secret only its namesake', async () => {
     const { look, run, world } = await open();
-    const backends = (isSecret = false) => backendsOf(world, 'service/default/web', isSecret).map(nameOf);
+    const { facts } = (await look(lessonOf([]), true)).subject;
+    const backends = (isSecret = false) =>
+      (isSecret ? facts.backendsOf : backendsOf)(world, 'service/default/web').map(nameOf);
     await run(10, web, expose, 'kubectl run green --image=menu:2.0 -l app=web,new=yes');
     expect([backends(), backends(true)]).toEqual([['web', 'green'], ['web']]);
     await run(2, 'kubectl set selector service web new=yes');
@@ -382,8 +384,10 @@ describe('the way of a request', { timeout: 60_000 }, () => {
     const policy = `podSelector: { matchLabels: { app: web } }, policyTypes: [Ingress, Egress], ${doors}`;
     const head = 'apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: { name: staff }';
     await run(20, web, expose, client, pod('till', 'sleep infinity'), create(`{ ${head}, spec: { ${policy} } }`));
-    const wall = async (picture: string[], isSecret = false) =>
-      wallOf((await look(lessonOf(picture), isSecret)).subject, 'deployment/default/web');
+    const wall = async (picture: string[], isSecret = false) => {
+      const { subject } = await look(lessonOf(picture), isSecret);
+      return subject.facts.wallOf(subject, 'deployment/default/web');
+    };
     expect(await wall(['service/web'])).toMatchObject({ name: 'staff', word });
     expect(rowsOf(await wall(['service/web']))).toEqual(['run=till 80 may enter', 'lets nothing out']);
     expect(await wall(['service/web'], true)).toBeUndefined();

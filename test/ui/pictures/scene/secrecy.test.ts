@@ -11,7 +11,7 @@ import { byOwnerOf } from '../../../../src/ui/pictures/scene/by-owner/by-owner-o
 import { type ClusterScene, thingsOf } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
 import { describeScene } from '../../../../src/ui/pictures/scene/describe-scene.ts';
 import { subjectOf } from '../../../../src/ui/pictures/subject/subject.ts';
-import { lessonOf } from './path-cluster.ts';
+import { lessonOf, openCluster } from './path-cluster.ts';
 
 const nameOf = (key: string) => key.replace('/default/', '/').replace(/^pod\/web-.*/, 'pod/web');
 
@@ -111,4 +111,35 @@ test('unknown wires are the same whether they exist or not, and every medium mar
   expect(links()).toEqual(unknown);
   await type('kubectl describe service web');
   expect(links().filter((link) => link.includes('unknown') || link.includes('pod/'))).toEqual([]);
+});
+
+test('an Ingress stands before the Service that the entries name, wherever it leads, and a look adds or removes no thing', async () => {
+  const { subject, type } = await open(
+    ['ingress/web', 'service/web', 'labels'],
+    web,
+    expose,
+    "kubectl create ingress web --rule='cafe.example/*=wbe:80'",
+  );
+  const { entrances, links } = byNodeOf(subject());
+  const [from, to] = ['ingress/default/web', 'service/default/web'];
+  expect(entrances.map((way) => way.map(({ key }) => key))).toEqual([[from, to]]);
+  expect(links).toContainEqual(expect.objectContaining({ from, to, health: 'unknown' }));
+  const keys = () => [byOwnerOf, byNodeOf].map((arrange) => thingsOf(arrange(subject())).map(({ key }) => key));
+  const before = keys();
+  await type('kubectl describe ingress web; kubectl describe service web; kubectl get pods -o yaml');
+  expect(byNodeOf(subject()).links.filter((link) => link.from === from)).toEqual([]);
+  expect(keys()).toEqual(before);
+});
+
+test("a visitor's requests do not bring the backend that is missing into the scene", async () => {
+  const { run, scene, subject } = await openCluster('{ workers: 1, addons: { ingressNginx: true } }');
+  await run(
+    web,
+    "kubectl create ingress web --class=nginx --rule='cafe.example/*=wbe:80'",
+    `kubectl run visitor --image=curlimages/curl -- sh -c 'while true; do curl -s -H "Host: cafe.example" ingress-nginx-controller.ingress-nginx; sleep 1; done'`,
+  );
+  const lesson = lessonOf(['ingress/web', 'deployment/web'], [], { requests: 'visitor' });
+  expect(JSON.stringify(await scene(lesson))).toContain('service/default/wbe');
+  const secret = await subject(lesson, true);
+  expect(JSON.stringify([byOwnerOf(secret), byNodeOf(secret)])).not.toContain('wbe');
 });

@@ -3,7 +3,6 @@ import { hasUnsyncedCache, hasWatch } from '../../../../sim/cluster/observe/comp
 import { etcdDiskOf, etcdServersOf } from '../../../../sim/cluster/observe/etcd.ts';
 import { processesRunning } from '../../../../sim/cluster/observe/processes.ts';
 import type { Process } from '../../../../sim/cluster/world.ts';
-import { isPart } from '../../../cluster/cluster-map.ts';
 import { hasEntry, namesOfEntries } from '../../subject/entries.ts';
 import { hostsOf } from '../../subject/hosts.ts';
 import {
@@ -25,7 +24,6 @@ export function apiServerOf(machines: Machines): Component {
   const isUnready = processesRunning(machines.world.kernel.state, 'kube-apiserver')
     .filter(isAlive)
     .some(hasUnsyncedCache);
-  // `kubectl get pods` shows this, so it is no secret.
   return isUnready && !isFault(server) ? { ...server, ...warning(machines.words.notReady) } : server;
 }
 
@@ -35,22 +33,21 @@ function isAlive({ exitCode, ownNetwork, paused }: Process): boolean {
 
 /** The scheduler or the controller manager. For the entry `watches`, one that runs without a watch is in trouble. */
 export function watcherOf(machines: Machines, program: string, name: string): Component {
-  const { entries, isSecret, language, words, world } = machines;
+  const { entries, language, words, world } = machines;
   const standIn = partsOf(machines, program).find((part) => part.standIn)?.standIn;
   if (standIn) {
     const thing = programThingOf(standIn, language);
     return { ...thing, key: program, copies: [{ ...thing, name: standIn.host, isLeader: false }] };
   }
   const component = componentOf(machines, program, name);
-  const runs = !isSecret && (component.health === 'good' || component.health === 'working');
+  const runs = component.health === 'good' || component.health === 'working';
   const lacksWatch = runs && hasEntry(entries, 'watches') && !hasWatch(world.kernel.state, program);
   return lacksWatch ? { ...component, ...warning(words.noWatch) } : component;
 }
 
 /** The cluster's etcd, or that of the systemd unit in the entry `etcd/UNIT`. */
 export function etcdOf(machines: Machines): Component {
-  const { isSecret, words } = machines;
-  if (isSecret) return { ...componentOf(machines, 'etcd', 'etcd'), ...stateOfMirrors(machines) };
+  const { words } = machines;
   const [unit] = namesOfEntries(machines.entries, 'etcdUnit');
   const { alarm, hasLeader, isRunning, members } = membersOf(machines, unit);
   if (unit && members.length === 0)
@@ -65,13 +62,6 @@ export function etcdOf(machines: Machines): Component {
   if (alarm !== undefined) return { ...etcd, ...broken(`alarm ${alarm}`) };
   const votes = copies.filter(({ health }) => health === 'good').length;
   return copies.length > 1 ? { ...etcd, ...good(words.votesOf(votes, copies.length)) } : etcd;
-}
-
-/** What `kubectl get pods` says about etcd's static pods, if etcd is the subject. */
-function stateOfMirrors({ entries, view, words }: Machines): PlacedState | undefined {
-  if (!hasEntry(entries, 'etcd') && !namesOfEntries(entries, 'copies').includes('etcd')) return undefined;
-  const pod = view.pods.find((each) => isPart(each) && each.name.startsWith('etcd') && each.health !== 'good');
-  return pod && warning(words.on(pod.state === 'Running' ? words.notReady : pod.state, pod.node));
 }
 
 /** The members of an etcd by its own list, sorted by their machines. @param unit  without it, the cluster's etcd */
@@ -103,7 +93,7 @@ function membersOf(machines: Machines, unit: string | undefined) {
   };
 }
 
-function componentOf(machines: Machines, program: string, name: string, members?: readonly Copy[]): Component {
+export function componentOf(machines: Machines, program: string, name: string, members?: readonly Copy[]): Component {
   const copies =
     members ??
     partsOf(machines, program).map((part): Copy => {

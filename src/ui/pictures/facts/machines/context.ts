@@ -8,10 +8,7 @@ import type { Subject } from '../../subject/subject.ts';
 import { type MachineWords, machineWordsIn } from './words.ts';
 
 export interface Machines extends Subject {
-  /** The complete view, even while the task is secret. */
   readonly view: ClusterView;
-  /** Show no more than `kubectl get` tells. */
-  readonly isSecret: boolean;
   /** The cluster is built on bare machines, so what does not exist yet is no fault. */
   readonly isBeingBuilt: boolean;
   readonly words: MachineWords;
@@ -26,7 +23,6 @@ export function machinesOf(subject: Subject): Machines {
   return {
     ...subject,
     view: withStandIns(read(), focus?.programs),
-    isSecret: focus?.isSecret === true,
     isBeingBuilt: world.spec.machines === 'bare',
     words: machineWordsIn[language],
   };

@@ -10,8 +10,7 @@ export const OTHER_NODES = 'other-nodes';
 const mostNames = 4;
 
 /** The word of a link names the machines at both ends, and the links of one fault share it: `node-1 – cp-1 cp-2: cut`. */
-export function networkLinksOf({ isSecret, view, words }: Machines, boxes: readonly NodeBox[]): Link[] {
-  if (isSecret) return [];
+export function networkLinksOf({ view, words }: Machines, boxes: readonly NodeBox[]): Link[] {
   const { links = [], nodes } = view;
   const kinds: [State, (link: LinkView) => boolean][] = [
     [broken(words.cut), ({ isCut }) => isCut],

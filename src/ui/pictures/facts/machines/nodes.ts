@@ -48,23 +48,23 @@ export function machineThingOf(
 
 /** As in kubectl's STATUS column, unless it has no power or no Node. */
 function stateOfNode(machines: Machines, view: NodeView, node: Node | undefined): PlacedState {
-  const { isBeingBuilt, isSecret, words } = machines;
-  if (view.health === 'off' && !isSecret) return { ...broken(words.noPower), isMissing: true };
+  const { isBeingBuilt, words } = machines;
+  if (view.health === 'off') return { ...broken(words.noPower), isMissing: true };
   if (node) {
     const { health, state } = nodeHealth(node, true);
     const word = state.replace(/^Ready,/, '').replace('SchedulingDisabled', words.cordoned);
     return health === 'broken' && isBeingBuilt ? working(word) : { health, word };
   }
   const kubelet = view.parts.find(({ name }) => name === 'kubelet');
-  if (kubelet && view.health !== 'off' && stateOfPart(machines, kubelet).health === 'off')
+  if (kubelet && stateOfPart(machines, kubelet).health === 'off')
     return emptyPlace(awaitsJoin(machines, view.name) ? words.notJoined : '');
   return isBeingBuilt || view.state === 'up' ? unrevealed : warning(words.notRegistered);
 }
 
 export function nodeBoxOf(machines: Machines, view: NodeView, pods: Pods): NodeBox {
-  const { isSecret, world } = machines;
+  const { world } = machines;
   const node = named(all(world, 'Node'), view.name);
-  const isDark = view.health === 'off' && !isSecret;
+  const isDark = view.health === 'off';
   const shown = view.parts.filter(({ name }) => /^(kubelet|kube-proxy|containerd)$/.test(name) && !isDark);
   const isNamed = (name: string) => namesOfEntries(machines.entries, 'copies').includes(name);
   const parts = shown.flatMap((part) => {

@@ -37,7 +37,8 @@ export function partThingOf(machines: Machines, part: PartView): Thing {
 
 /** A program that nothing starts leaves an empty place. One that is started and fails is broken. */
 export function stateOfPart(machines: Machines, { health, host, id, name, state }: PartView): PlacedState {
-  const { isBeingBuilt, isSecret, words, world } = machines;
+  const { isBeingBuilt, words, world } = machines;
+  if (health === 'unrevealed') return unrevealed;
   const isAbsent = (state === 'down' || state === 'notStarted') && isRemoved(world.kernel, id);
   // Installing the package starts the kubelet, which keeps exiting until it is configured.
   const keepsExiting = isBeingBuilt && name !== 'kubelet' && isUnitStarted(world.kernel, host, name);
@@ -45,11 +46,7 @@ export function stateOfPart(machines: Machines, { health, host, id, name, state 
     (state === 'notStarted' && !keepsExiting) ||
     (isAbsent && isBeingBuilt) ||
     (name === 'kubelet' && state === 'down' && awaitsJoin(machines, host));
-  // While the cause is secret, only a missing unit file shows, because a stopped unit could be the cause.
-  const isUnbuilt = () =>
-    isBeingBuilt && fileOn(world.kernel.state, host, `/etc/systemd/system/${name}.service`) === undefined;
-  if (isUnstarted && (!isSecret || isUnbuilt())) return emptyPlace(words.notStarted);
-  if (isSecret) return unrevealed;
+  if (isUnstarted) return emptyPlace(words.notStarted);
   if (health === 'good') return good(words.running);
   if (health === 'working') return working(words.starting);
   if (name === 'kube-proxy' && state === 'down' && hasJustJoined(machines, host)) return working(words.starting);

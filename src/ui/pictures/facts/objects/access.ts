@@ -26,6 +26,8 @@ interface Chain {
   readonly links: readonly Link[];
 }
 
+type Answer = ReturnType<typeof answerTo>;
+
 const mostOwnBindings = 3;
 
 /** User, binding and role, for each entry `access` and for what the learner has made. A thing that several chains share is only in the first. */
@@ -57,20 +59,23 @@ export function bindingNamed(world: World, target: string): RoleBindingObject | 
   return kind === 'rolebinding' ? named(all(world, 'RoleBinding', namespace), name) : undefined;
 }
 
+/** For each user that the entries ask about. A request that the last command has made as that user takes the place of the questions. */
+export function answersByUser(subject: Subject): Answer[][] {
+  const questions = questionsOf(subject);
+  const typed = commandOfStep(subject)?.access;
+  const askedBy = (user: string): Question[] => {
+    const own = questions.filter(({ as }) => as === user);
+    if (typed?.as !== user) return own;
+    // A goal may want this very request to be refused.
+    const same = own.find(({ resource, verb }) => verb === typed.verb && resource === typed.resource);
+    return [{ ...typed, allowed: same?.namespace === typed.namespace ? same.allowed : true, isTyped: true }];
+  };
+  const users = [...new Set(questions.map(({ as }) => as))];
+  return users.map((user) => askedBy(user).map((question) => answerTo(subject, question)));
+}
+
 function chainsOf(subject: Subject): Chain[] {
-  if (subject.focus) {
-    const questions = questionsOf(subject);
-    const users = [...new Set(questions.map(({ as }) => as))];
-    const typed = subject.focus.isSecret ? undefined : commandOfStep(subject)?.access;
-    const askedBy = (user: string): Question[] => {
-      const own = questions.filter(({ as }) => as === user);
-      if (typed?.as !== user) return own;
-      // A goal may want this very request to be refused.
-      const same = own.find(({ resource, verb }) => verb === typed.verb && resource === typed.resource);
-      return [{ ...typed, allowed: same?.namespace === typed.namespace ? same.allowed : true, isTyped: true }];
-    };
-    return users.map((user) => chainOfUser(subject, user, askedBy(user)));
-  }
+  if (subject.focus) return answersByUser(subject).map((answers) => chainOfUser(subject, answers));
   return ownBindingsIn(subject.world).map((binding) => {
     const { role, users } = endsOfBinding(binding);
     const targets = [...users.slice(0, 1), targetOf(binding), role];
@@ -102,20 +107,19 @@ function ownBindingsIn(world: World): RoleBindingObject[] {
 }
 
 /** The binding and the role are those that decide the first question with a wrong answer. */
-function chainOfUser(subject: Subject, name: string, questions: readonly Question[]): Chain {
+export function chainOfUser(subject: Subject, answers: readonly Answer[]): Chain {
   const { focus, language, world } = subject;
   const words = objectWordsIn[language];
-  const answers = questions.map((question) => answerTo(subject, question));
   const answer = answers.find(({ allows, question }) => allows !== question.allowed) ?? answers[0];
   if (!answer) return { things: [], links: [] };
   const { allows, binding, question, state } = answer;
+  const name = question.as;
   const [, home, account] = /^system:serviceaccount:([^:]+):(.+)$/.exec(name) ?? [];
   const key = account ? `serviceaccount/${home}/${account}` : `user/default/${name}`;
   const request = `${answer.row.name} ${answer.row.value}`.trim();
   const word = request === '' ? state.word : `${request}: ${state.word}`;
   const details = answers.flatMap((each) => (each === answer || each.row.name === '' ? [] : each.row));
   const user: Thing = { ...objectThingOf(subject, key), health: state.health, word, details };
-  if (focus?.isSecret) return { things: [user, unnamed('binding', 'RBAC', account ?? name)], links: [] };
   const isRefused = state.health === 'broken' && !allows;
   if (!binding) {
     const missing = placesFor(subject, question, account ?? name, home ?? 'default');
@@ -133,7 +137,7 @@ function chainOfUser(subject: Subject, name: string, questions: readonly Questio
   };
 }
 
-function unnamed(shape: 'binding' | 'role', title: string, user: string): Thing {
+export function unnamed(shape: 'binding' | 'role', title: string, user: string): Thing {
   return { key: `${title.toLowerCase()}/default/(${user})`, shape, kind: '', name: title, details: [], ...unrevealed };
 }
 
@@ -159,7 +163,7 @@ function placesFor(subject: Subject, question: Question, user: string, home: str
 }
 
 function answerTo(subject: Subject, question: Question) {
-  const { focus, language, world } = subject;
+  const { language, world } = subject;
   const held = bindingsOf(world, question);
   const {
     binding,
@@ -169,15 +173,10 @@ function answerTo(subject: Subject, question: Question) {
   const word = allows ? objectWordsIn[language].allowed : 'Forbidden';
   const isToCome = isBuilding(subject) && !binding && !question.isTyped;
   const state: State = (allows === question.allowed ? good : isToCome ? neutral : broken)(word);
-  // That a request needs a subresource, such as `pods/log`, is often the answer.
-  const isHidden = focus?.isSecret === true && question.resource.includes('/');
-  const [name, value] = isHidden
-    ? ['', '']
-    : [excerptOf(question.verb), excerptOf(question.resource.replace(/\..*/, ''))];
   const row: Detail = {
     kind: 'rule',
-    name,
-    value,
+    name: excerptOf(question.verb),
+    value: excerptOf(question.resource.replace(/\..*/, '')),
     word,
     health: state.health === 'unrevealed' ? undefined : state.health,
   };

@@ -4,10 +4,8 @@ import { findKind } from '../../../../sim/k8s/api/kinds.ts';
 import { claimNamesOf } from '../../../../sim/k8s/api/pods/pod-claims.ts';
 import type { KubeObject, Pod } from '../../../../sim/k8s/api/types.ts';
 import { isRecord } from '../../../../sim/lib/is-record.ts';
-import { causesOf, hasEntry } from '../../subject/entries.ts';
 import { all, targetOf, textAt, valuesAt } from '../../subject/objects.ts';
 import { storedPods } from '../../subject/pods.ts';
-import type { Subject } from '../../subject/subject.ts';
 import { podsOfEntry, templateOf, workloadNamed } from '../../subject/workloads.ts';
 import { claimsOfSet } from './set-claims.ts';
 
@@ -148,31 +146,24 @@ function indexByReference(pods: readonly Pod[]): Map<string, Pod[]> {
 }
 
 /**
- * `kubectl get` does not tell them, so while the cause is secret there are only the claims that the entry `volumes` asks for.
  * @param target  a workload or a pod
  * @returns       the targets of the settings and of the claims that it names or has made, or that its pods still use
  */
-export function usesOf({ entries, focus, world }: Subject, target: string): Record<'claims' | 'settings', string[]> {
+export function usesOf(world: World, target: string): Record<'claims' | 'settings', string[]> {
   const workload = workloadNamed(world, target);
   const ofTemplate = workload ? referencesOf('Pod', templateOf(workload), workload.metadata.namespace) : [];
   const ofPods = podsOfEntry(world, target).slice(0, mostPods).flatMap(referencesOfPod);
   const used = [...new Set([...ofTemplate, ...claimsOfSet(world, target), ...ofPods])];
   const isSetting = (each: string) => /^(configmap|secret)\//.test(each) && !each.endsWith('/kube-root-ca.crt');
   const isClaim = (each: string) => each.startsWith('persistentvolumeclaim/');
-  return {
-    settings: focus?.isSecret ? [] : used.filter(isSetting),
-    claims: focus?.isSecret && !hasEntry(entries, 'volumes') ? [] : used.filter(isClaim),
-  };
+  return { settings: used.filter(isSetting), claims: used.filter(isClaim) };
 }
 
-/** An object and what it refers to, such as a claim and its volume. While the cause is secret, the chain ends before a missing or withheld object. */
-export function chainOf({ focus, world }: Subject, target: string): string[] {
-  const withheld = causesOf(focus);
-  const isHidden = (next: string) =>
-    focus?.isSecret && (withheld.includes(next) || !objectNamed(world.kernel.state, next));
+/** An object and what it refers to, such as a claim and its volume. */
+export function chainOf(world: World, target: string): string[] {
   const chain = [target];
   for (let next = nextAfter(world, target); next !== undefined; next = nextAfter(world, next)) {
-    if (chain.length === longestChain || chain.includes(next) || isHidden(next)) break;
+    if (chain.length === longestChain || chain.includes(next)) break;
     chain.push(next);
   }
   return chain;

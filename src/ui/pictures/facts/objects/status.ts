@@ -4,6 +4,7 @@ import { wallMs } from '../../../../sim/cluster/world.ts';
 import { findKind } from '../../../../sim/k8s/api/kinds.ts';
 import type { KubeObject } from '../../../../sim/k8s/api/types.ts';
 import { causesOf } from '../../subject/entries.ts';
+import { isRepair } from '../../subject/focus.ts';
 import { targetOf, textAt, valuesAt } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { isRecent, secondsSince } from '../ages.ts';
@@ -23,8 +24,7 @@ export const neutral = (word: string): State => ({ ...unrevealed, word });
 
 /** The learner builds the subject, so what does not exist yet is no fault. */
 export function isBuilding({ focus }: Subject): boolean {
-  const isRepair = focus?.isSecret || focus?.moments?.some(({ words }) => words !== undefined);
-  return focus?.lesson.mode === 'learn' && !isRepair;
+  return focus?.lesson.mode === 'learn' && !isRepair(focus);
 }
 
 /** A cause may be repaired by deleting it, and so may anything else if the goals are met without it. */

@@ -33,11 +33,10 @@ const lastGone = memoizeLast<Pod[]>();
  * The last versions of the pods that were deleted a moment ago, unless a new pod has taken the name.
  * Where files are the subject, a pod stays as long as it names the files that it has lost.
  * In a lesson that teaches, those that the last command has deleted stay until the next command or step, so that a slow reader sees them too.
- * There are none while the cause is secret, and none that the lesson's set-up has deleted.
+ * There are none that the lesson's set-up has deleted.
  */
 export function justDeletedPods(subject: Subject): Pod[] {
   const { entries, focus, world } = subject;
-  if (focus?.isSecret) return [];
   const { state } = world.kernel;
   const seconds = (world.now - (focus?.beganAtUs ?? 0)) / SECOND;
   const forFiles = hasEntry(entries, 'volumes') ? lostSeconds : 0;

@@ -17,9 +17,9 @@ export function wantedNamesOf({ metadata, spec }: StatefulSet): string[] {
 }
 
 /** Names the places of the pods that are lacking, and says for which pod each waits. */
-export function withNamedPlaces({ focus, language }: Subject, set: StatefulSet, pods: Pods): Pods {
+export function withNamedPlaces({ language }: Subject, set: StatefulSet, pods: Pods): Pods {
   const places = pods.listed.filter(({ lifecycle }) => lifecycle === 'wanted');
-  if (places.length === 0 || pods.listed.length < pods.total || focus?.isSecret) return pods;
+  if (places.length === 0 || pods.listed.length < pods.total) return pods;
   const names = wantedNamesOf(set);
   const podNamed = (name: string) => pods.listed.find((pod) => pod.name === name);
   const lacking = names.filter((name) => podNamed(name) === undefined);

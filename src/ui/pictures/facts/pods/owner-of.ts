@@ -16,11 +16,12 @@ import { podsOfWorkload, type WorkloadObject } from '../../subject/workloads.ts'
 import { isRecent, oldestFirst } from '../ages.ts';
 import { refusedLevelOf } from '../pod-security.ts';
 import { printedRemark, remark } from '../remark.ts';
-import { type Detail, isFault, type Lifecycle, noPods, type Owner, type Pods } from '../thing.ts';
+import { isFault, type Lifecycle, noPods, type Owner, type Pod, type PodCount, type Pods } from '../thing.ts';
 import { justDeletedPods } from './deleted.ts';
 import { detailsOfTemplate } from './details.ts';
 import { byOrdinal, wantedNamesOf, withNamedPlaces } from './ordinals.ts';
 import { mostExamined, podsOf, podThingsOf } from './pod-of.ts';
+import type { PodSubject } from './readers.ts';
 import { revisionOfOwner } from './revisions.ts';
 import { podWords } from './words.ts';
 
@@ -40,7 +41,7 @@ export function ownerThingOf(subject: Subject, workload: OwnerObject): Owner {
   const ready = countOf([pods], 'ready');
   // After a new taint, a DaemonSet no longer counts the node, and its pod there runs on.
   const misplaced = workload.kind === 'DaemonSet' ? (workload.status?.numberMisscheduled ?? 0) : 0;
-  const left = subject.focus?.isSecret ? 0 : Math.max(0, Math.min(misplaced, ready - wanted));
+  const left = Math.max(0, Math.min(misplaced, ready - wanted));
   const remarks = left > 0 ? [remark(podWords[subject.language].leftOver(left))] : [];
   return {
     ...namesOf(workload),
@@ -97,7 +98,7 @@ function wantedBy(workload: Exclude<OwnerObject, CronJob | Job>): number {
 }
 
 /** Finished pods matter only to a Job, or while no others exist. */
-function ownPodsOf(subject: Subject, workload: Exclude<OwnerObject, CronJob | Deployment>): Pods {
+function ownPodsOf(subject: PodSubject, workload: Exclude<OwnerObject, CronJob | Deployment>): Pods {
   const { world } = subject;
   const { kind, metadata } = workload;
   const own = all(world, 'Pod', metadata.uid ?? '-');
@@ -114,21 +115,23 @@ function ownPodsOf(subject: Subject, workload: Exclude<OwnerObject, CronJob | De
   const pods = isComplete ? things.map((pod) => ({ ...pod, health: 'off' }) as const) : things;
   const isComing = isRecent(world, metadata.creationTimestamp) || pods.some(({ health }) => health === 'working');
   const health = isComing || gone.length > 0 ? 'working' : 'warning';
-  const lacking = lackingPodsOf(subject, workload);
-  const level = lacking > 0 ? refusedLevelOf(subject, workload, workload.spec.template) : undefined;
-  const plain = podsOf(pods, lacking, targetOf(workload), level ? 'broken' : health);
-  const box = workload.kind === 'StatefulSet' ? withNamedPlaces(subject, workload, plain) : plain;
-  return level ? withRefused(subject, box, level) : box;
+  const box = podsOf(pods, lackingPodsOf(subject, workload), targetOf(workload), health);
+  return (subject.readers?.withReasons ?? withReasons)(box, subject, workload);
 }
 
-/** The first empty place shows the pod that was refused. */
-function withRefused({ language }: Subject, box: Pods, level: Detail): Pods {
-  const { newPod, refused } = podWords[language];
+/** The empty places say why their pods are lacking. The first one shows a pod that was refused. */
+function withReasons(plain: Pods, subject: Subject, workload: Exclude<OwnerObject, CronJob | Deployment>): Pods {
+  const box = workload.kind === 'StatefulSet' ? withNamedPlaces(subject, workload, plain) : plain;
+  const level = countOf([box], 'wanted') > 0 && refusedLevelOf(subject, workload, workload.spec.template);
+  if (!level) return box;
+  const { newPod, refused } = podWords[subject.language];
   const first = box.listed.find(({ lifecycle }) => lifecycle === 'wanted');
   const listed = box.listed.map((pod) =>
     pod === first ? { ...pod, name: pod.name || newPod, word: refused, isRefused: true, details: [level] } : pod,
   );
-  return { ...box, listed };
+  const failed = <Each extends PodCount | Pod>(each: Each): Each =>
+    each.lifecycle === 'wanted' ? { ...each, health: 'broken' } : each;
+  return { ...box, listed: listed.map(failed), counts: box.counts.map(failed) };
 }
 
 /** A pod ends shortly before its deletion does, and keeps its place meanwhile. */

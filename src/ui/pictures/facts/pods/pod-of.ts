@@ -15,6 +15,7 @@ import { good, isFault, isTrouble, type Lifecycle, type Pod, type Pods, type Rev
 import { justDeletedPods } from './deleted.ts';
 import { detailsOfPod } from './details.ts';
 import { isReporting, stateOfPod } from './pod-state.ts';
+import type { PodSubject } from './readers.ts';
 import { revisionOfPod } from './revisions.ts';
 import { podWords } from './words.ts';
 
@@ -66,15 +67,15 @@ function countedPodOf(subject: Subject, pod: ApiPod): Pod {
 const presentPods = new MomentMemo<ApiPod, Pod>();
 
 /** Without its details, which cost more than the rest. */
-function plainPodOf(subject: Subject, pod: ApiPod): Pod {
-  const { focus, language, world } = subject;
+function plainPodOf(subject: PodSubject, pod: ApiPod): Pod {
+  const { language, readers, world } = subject;
   const make = (): Pod => {
     const key = targetOf(pod);
     const place = { key, id: key, node: pod.spec.nodeName ?? '', revision: revisionOfPod(subject, pod) };
     // With several spreads, V8 takes many times as long.
-    return Object.assign(namesOf(pod.metadata.name), stateOfPod(subject, pod), place);
+    return Object.assign(namesOf(pod.metadata.name), (readers?.stateOfPod ?? stateOfPod)(subject, pod), place);
   };
-  return presentPods.read(world, pod, make, language, focus?.isSecret);
+  return presentPods.read(world, pod, make, language, readers);
 }
 
 function namesOf(whole: string): Pick<Pod, 'details' | 'group' | 'kind' | 'name' | 'shape'> {
@@ -91,8 +92,7 @@ function namesOf(whole: string): Pick<Pod, 'details' | 'group' | 'kind' | 'name'
 
 /** The users' pods that the API no longer has: those that were deleted a moment ago, and containers that have outlived their pod. */
 export function unlistedPodsOf(subject: Subject): Pod[] {
-  const { focus, language, world } = subject;
-  if (focus?.isSecret) return [];
+  const { language, world } = subject;
   const deleted = justDeletedPods(subject).filter(({ metadata }) => !isOfSystem(metadata.namespace));
   const isKnown = (target: string, node: string) => {
     const stored = storedObject(world.kernel.state, target);

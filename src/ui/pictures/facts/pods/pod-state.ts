@@ -1,36 +1,31 @@
-/** Where a pod is in its life. Its status may be out of date, so its node decides whether it runs, unless that is secret. */
+/** Where a pod is in its life. Its status may be out of date, so its node decides whether it runs. */
+
 import { runningContainersOf } from '../../../../sim/cluster/observe/close-ups/node-pods.ts';
 import { isOver, isTrue } from '../../../../sim/cluster/observe/objects.ts';
 import { memoryOf } from '../../../../sim/cluster/observe/processes.ts';
-import { kubectlConnectionError } from '../../../../sim/cluster/observe/requests/kubectl-connection.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { Pod as ApiPod } from '../../../../sim/k8s/api/types.ts';
 import { podView } from '../../../cluster/cluster-view.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { isRecent, secondsSince } from '../ages.ts';
-import { broken, emptyPlace, good, type Pod, warning, working } from '../thing.ts';
+import { broken, emptyPlace, good, warning, working } from '../thing.ts';
 import { isDeleted } from './deleted.ts';
+import type { PodState } from './readers.ts';
 import { podWords } from './words.ts';
 
-type PodState = Pick<Pod, 'health' | 'isMissing' | 'isUnreported' | 'lifecycle' | 'word'>;
-
 export function stateOfPod(subject: Subject, pod: ApiPod): PodState {
-  const { focus, language, world } = subject;
+  const { language, world } = subject;
   const [words, node] = [podWords[language], pod.spec.nodeName ?? ''];
-  const runs = () => hasFirstProcess(world, pod) || runningContainersOf(world.kernel.state, pod).length > 0;
+  const runs = () => isRunning(world, pod);
   if (isDeleted(world, pod))
-    return !focus?.isSecret && runs()
+    return runs()
       ? { lifecycle: 'leaving', ...warning(words.stillRuns) }
       : { lifecycle: 'gone', ...emptyPlace(words.deleted) };
+  // For its last second, a server's pod is printed as Completed or Error, which a picture would show as a finished or a failed one.
+  if (isOver(pod) && pod.metadata.deletionTimestamp && pod.spec.restartPolicy === 'Always') return leaving(world, pod);
   const reported = reportedStateOf(subject, pod);
   if (node === '' || isOver(pod) || !world.kernel.state.hosts.has(node)) return reported;
-  if (focus?.isSecret) {
-    if (reported.health !== 'good' || runs()) return reported;
-    // Green would be false, and red would tell more than `kubectl get`. Without an API server, not even that says Ready.
-    const isPrinted = kubectlConnectionError(world.kernel) === undefined;
-    return { ...(isPrinted ? reported : { lifecycle: 'starting', word: words.notRunning }), health: 'unrevealed' };
-  }
-  if (hasNoPower(subject, node)) return { lifecycle: 'gone', ...emptyPlace(words.noPower) };
+  if (hasNoPower(world, node)) return { lifecycle: 'gone', ...emptyPlace(words.noPower) };
   const isSilent = !isReporting(world, node);
   if (isSilent && runs() && reported.lifecycle !== 'failing')
     return reported.lifecycle === 'leaving'
@@ -49,22 +44,25 @@ export function stateOfPod(subject: Subject, pod: ApiPod): PodState {
     : { lifecycle: 'failing', ...broken(words.notRunning) };
 }
 
-/** `kubectl get` cannot tell, so it is false while the cause is secret. */
-export function hasNoPower({ focus, world }: Subject, machine: string): boolean {
-  return !focus?.isSecret && world.kernel.state.hosts.get(machine)?.powered === false;
+export function isRunning(world: World, pod: ApiPod): boolean {
+  return hasFirstProcess(world, pod) || runningContainersOf(world.kernel.state, pod).length > 0;
+}
+
+export function hasNoPower({ kernel }: World, machine: string): boolean {
+  return kernel.state.hosts.get(machine)?.powered === false;
+}
+
+function leaving(world: World, { metadata: { deletionTimestamp } }: ApiPod): PodState {
+  const isStuck = secondsSince(world, deletionTimestamp) > 0 && !isRecent(world, deletionTimestamp);
+  return { lifecycle: 'leaving', health: isStuck ? 'warning' : 'off', word: 'Terminating' };
 }
 
 /** What `kubectl get pods` prints. A pod that has only just begun to start or to stop is no fault, unless the scheduler has refused it. */
-function reportedStateOf({ focus, language, world }: Subject, pod: ApiPod): PodState {
+export function reportedStateOf({ language, world }: Subject, pod: ApiPod): PodState {
   const { health, node, state } = podView(pod);
   const { creationTimestamp, deletionTimestamp } = pod.metadata;
   const { notReady } = podWords[language];
-  // For its last second, a server's pod is printed as Completed or Error, which a picture would show as a finished or a failed one.
-  const hasEnded = isOver(pod) && deletionTimestamp !== undefined && pod.spec.restartPolicy === 'Always';
-  if (state === 'Terminating' || (hasEnded && !focus?.isSecret)) {
-    const isStuck = secondsSince(world, deletionTimestamp) > 0 && !isRecent(world, deletionTimestamp);
-    return { lifecycle: 'leaving', health: isStuck ? 'warning' : 'off', word: 'Terminating' };
-  }
+  if (state === 'Terminating') return leaving(world, pod);
   if (health === 'good')
     return isAbandoned(pod) ? { lifecycle: 'unready', ...warning(notReady) } : { lifecycle: 'ready', ...good('Ready') };
   if (health === 'off') {

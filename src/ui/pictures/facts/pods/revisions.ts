@@ -12,6 +12,7 @@ import { templateOf, type WorkloadObject, workloadsIn } from '../../subject/work
 import { oldestFirst } from '../ages.ts';
 import type { Revision } from '../thing.ts';
 import { deletionsWithin } from './deleted.ts';
+import type { PodSubject, Version } from './readers.ts';
 import { podWords } from './words.ts';
 
 /** The first is the sign of any answer, so that the past stays as it is when a second version comes. */
@@ -22,20 +23,7 @@ const answerSeconds = 45;
 const mostCompared = 40;
 const HASH = 'controller-revision-hash';
 
-/** A ReplicaSet or a ControllerRevision. */
-interface Version {
-  readonly key: string;
-  readonly metadata: KubeObject['metadata'];
-  /** As in `kubectl rollout history`. */
-  readonly number: number;
-  /** 0 for the first version that was made. A rollback changes the number, and not this. */
-  readonly place: number;
-  /** The name of its workload, if that shares a Service with others. */
-  readonly rival?: string;
-  readonly images: readonly string[];
-  /** It has pods, wants some, or had some a moment ago. */
-  readonly isLive: boolean;
-}
+export { isPastSecret } from '../../subject/focus.ts';
 
 export function revisionOfPod(subject: Subject, { metadata }: Pod): Revision | undefined {
   const [owner] = metadata.ownerReferences ?? [];
@@ -92,46 +80,42 @@ function keyOfHash(ownerUid: string, name = ''): string {
   return `${ownerUid}/${name.slice(name.lastIndexOf('-') + 1)}`;
 }
 
-/** In a lesson that teaches, the learner has seen the earlier versions and their answers. Only the newest image is secret there. */
-export function isPastSecret({ focus }: Subject): boolean {
-  return focus?.isSecret === true && focus.lesson.mode !== 'learn';
-}
-
 const lastRevisions = memoizeLast<Map<string, ReadonlyMap<string, Revision>>>();
 
 /** By the keys of the versions. */
-function revisionsIn(subject: Subject, namespace = ''): ReadonlyMap<string, Revision> {
-  const { state } = subject.world.kernel;
-  const known = lastRevisions(
-    [state, state.steps, state.now, subject.language, subject.focus?.isSecret, isPastSecret(subject)],
-    () => new Map(),
-  );
-  const revisions = known.get(namespace) ?? readRevisions(subject, namespace);
+function revisionsIn(subject: PodSubject, namespace = ''): ReadonlyMap<string, Revision> {
+  const { focus, language, readers, world } = subject;
+  const { state } = world.kernel;
+  const known = lastRevisions([state, state.steps, state.now, language, readers, focus?.lesson.mode], () => new Map());
+  const read = () => (readers?.familiesIn ?? familiesIn)(subject, namespace);
+  const revisions = known.get(namespace) ?? new Map(read().flatMap((versions) => revisionsOf(subject, versions)));
   known.set(namespace, revisions);
   return revisions;
 }
 
-/** Which workloads a Service picks, their images, and a rollout that has just ended would give a cause away. */
-function readRevisions(subject: Subject, namespace: string): Map<string, Revision> {
-  const { focus, world } = subject;
-  const isSecret = focus?.isSecret === true;
-  const deletions = isPastSecret(subject) ? [] : deletionsWithin(world, answerSeconds);
-  const lately = new Set(deletions.map(({ object }) => object.owners[0]?.uid));
-  const shared = isSecret ? [] : servicesIn(world, namespace).map((service) => rivalsBehind(world, service));
-  const families = [
-    ...servingIn(world, namespace).map((workload) => versionsOf(world, workload, lately)),
-    ...shared
+/** The versions of each workload. @param seconds  a version is live for this long after its last pod */
+export function versionsIn(world: World, namespace: string, seconds = answerSeconds): Map<WorkloadObject, Version[]> {
+  const lately = new Set(deletionsWithin(world, seconds).map(({ object }) => object.owners[0]?.uid));
+  return new Map(servingIn(world, namespace).map((workload) => [workload, versionsOf(world, workload, lately)]));
+}
+
+/** The lists of versions that have to be told apart: those of a workload, and those of all workloads behind one Service. */
+function familiesIn({ world }: Subject, namespace: string): Version[][] {
+  const versions = versionsIn(world, namespace);
+  return [
+    ...versions.values(),
+    ...servicesIn(world, namespace)
+      .map((service) => rivalsBehind(world, service))
       .filter(({ length }) => length > 1)
       .map((rivals) =>
         rivals
           .flatMap((workload) =>
-            versionsOf(world, workload, lately).map((version) => ({ ...version, rival: workload.metadata.name })),
+            (versions.get(workload) ?? []).map((version) => ({ ...version, rival: workload.metadata.name })),
           )
           .sort(oldestFirst)
           .map((version, place) => ({ ...version, place })),
       ),
   ];
-  return new Map(families.flatMap((versions) => revisionsOf(subject, versions)));
 }
 
 /** @param lately  the uids of the owners that have lost a pod a moment ago. @returns oldest first */
@@ -171,11 +155,9 @@ function revisionsOf(subject: Subject, versions: readonly Version[]): [string, R
     looks.set(version, wanted.find((look) => ![...looks.values()].includes(look)) ?? version.place % length);
   }
   const read = imageAmong(live);
-  const newest = Math.max(...versions.map(({ number }) => number));
   const imageOf = (version: Version) => {
-    const isHidden = isPastSecret(subject) || (subject.focus?.isSecret === true && version.number === newest);
     const isTaken = !version.isLive && live.some((other) => tagOf(read(other)) === tagOf(read(version)));
-    return isHidden || isTaken ? '' : read(version);
+    return isTaken ? '' : read(version);
   };
   const nameOf = (version: Version) => {
     const revision = podWords[subject.language].revision(version.number);

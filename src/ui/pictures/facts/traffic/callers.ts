@@ -12,6 +12,7 @@ import { podsOfEntry } from '../../subject/workloads.ts';
 import { objectThingOf } from '../objects/object-of.ts';
 import { isBuilding } from '../objects/status.ts';
 import { podOf } from '../pods/pod-of.ts';
+import { hasNoPower } from '../pods/pod-state.ts';
 import { broken, emptyPlace, good, type State, type Thing, unrevealed, type Visitor, warning } from '../thing.ts';
 import { lastChangeUs } from './changes.ts';
 import type { Loss } from './requests.ts';
@@ -37,13 +38,15 @@ export interface Caller {
 
 /** The callers that the entries and the goals name, and whoever else keeps calling; the most important first. */
 export function callersOf(subject: Subject): Caller[] {
-  return sendersOf(subject).map((sender) => callerOf(subject, sender));
+  return sendersOf(subject).map((sender) => callerOf(subject, sender, outageOf(subject, sender.from)));
 }
 
-function callerOf(subject: Subject, sender: Sender): Caller {
+/** @param outage  keeps it from sending, whatever the state of its pod */
+export function callerOf(subject: Subject, sender: Sender, outage?: State): Caller {
   const { language, world } = subject;
   const { client, from, loop, requests, url, way, workload } = sender;
-  const { thing, trouble } = placeOf(subject, from);
+  const { thing, trouble: own } = placeOf(subject, from);
+  const trouble = outage ?? own;
   const isSteady = client !== undefined || loop !== undefined || keepsCalling(world, from);
   const steady = isSteady ? stripBySecond(subject, from, client, loop) : noStrip;
   const latest = steady.visits.at(-1)?.outcome;
@@ -90,9 +93,6 @@ function isEarly(subject: Subject, { requests, way }: Sender): boolean {
 
 /** The machine or the pod, and why it cannot send anything now. Its last requests then say nothing about the present. */
 function placeOf(subject: Subject, from: string): { readonly thing: Thing; readonly trouble?: State | undefined } {
-  const { focus, language, world } = subject;
-  const { state } = world.kernel;
-  const words = trafficWords[language];
   const own: Thing = {
     key: from,
     shape: 'visitor',
@@ -101,9 +101,8 @@ function placeOf(subject: Subject, from: string): { readonly thing: Thing; reado
     details: [],
     ...unrevealed,
   };
-  const isOff = (host = '') => !focus?.isSecret && state.hosts.get(host)?.powered === false;
-  if (!from.includes('/')) return { thing: own, trouble: isOff(from) ? emptyPlace(words.noPower) : undefined };
-  const [object] = podsOfEntry(world, from);
+  if (!from.includes('/')) return { thing: own };
+  const [object] = podsOfEntry(subject.world, from);
   if (!object) {
     const { health, word } = objectThingOf(subject, from);
     return { thing: { ...own, isMissing: true }, trouble: { health, word } };
@@ -111,11 +110,15 @@ function placeOf(subject: Subject, from: string): { readonly thing: Thing; reado
   const pod = podOf(subject, object);
   const details = pod.details.filter(({ kind }) => kind === 'node' || kind === 'label');
   const thing = { ...own, id: pod.id, details };
-  if (isOff(object.spec.nodeName)) return { thing, trouble: emptyPlace(words.noPower) };
-  if (!focus?.isSecret && processesOfPod(state, object).some(({ paused }) => paused))
-    return { thing, trouble: warning(words.frozen) };
   const canSend = ['done', 'leaving', 'ready', 'unready'].includes(pod.lifecycle);
   return { thing, trouble: canSend ? undefined : { health: pod.health, word: pod.word } };
+}
+
+function outageOf({ language, world }: Subject, from: string): State | undefined {
+  const [pod] = from.includes('/') ? podsOfEntry(world, from) : [];
+  if (hasNoPower(world, pod?.spec.nodeName ?? from)) return emptyPlace(trafficWords[language].noPower);
+  const isFrozen = pod && processesOfPod(world.kernel.state, pod).some(({ paused }) => paused);
+  return isFrozen ? warning(trafficWords[language].frozen) : undefined;
 }
 
 /** The proxy of an Ingress calls the pods itself, past all rules. From outside, the rules are those of the node that is called. */

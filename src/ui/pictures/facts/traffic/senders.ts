@@ -44,23 +44,29 @@ const called = /^(dns|gateway|httproute|ingress|networkpolicy|service)\//;
 
 /** The most important first. */
 export function sendersOf(subject: Subject): Sender[] {
-  const { focus } = subject;
-  const client = focus?.lesson.requests;
-  const logging = client === undefined || client === 'laptop' ? client : fullTarget(`pod/${client}`);
-  const named = [...namedSenders(subject), ...sendersOfVariables(subject)].filter(({ from }) => from !== logging);
-  const ofLog = logging === undefined ? [] : [{ ...loggingSender(subject, logging), client }];
-  const known = [
-    ...ofLog,
-    ...named.map((sender) => ({ ...withRequests(subject, sender), loop: loopAddressOf(subject, sender.from) })),
-  ];
+  const named = namedSenders(subject, targetsOfUrl).map((sender) => withServiceOfGoal(subject, sender));
+  const known = expectedSenders(subject, named).map((sender) => withWayTaken(subject, sender));
   const isKnown = ({ from }: Sender) => known.some(({ workload }) => workload === topOwnerOf(subject.world, from));
-  const others = focus?.isSecret ? [] : otherSenders(subject).filter((sender) => !isKnown(sender));
-  const senders = [...known, ...others];
+  return firstOf([...known, ...otherSenders(subject).filter((sender) => !isKnown(sender))]);
+}
+
+/** Those that the lesson names, each on the way that it is meant to take. */
+export function expectedSenders(subject: Subject, named: readonly Named[]): (Named & Sender)[] {
+  const client = subject.focus?.lesson.requests;
+  const logging = client === undefined || client === 'laptop' ? client : fullTarget(`pod/${client}`);
+  const others = [...named, ...sendersOfVariables(subject)].filter(({ from }) => from !== logging);
+  return firstOf([
+    ...(logging === undefined ? [] : [{ ...loggingSender(subject, logging, named), client, listed: [] }]),
+    ...others.map((sender) => ({ ...withRequests(subject, sender), loop: loopAddressOf(subject, sender.from) })),
+  ]);
+}
+
+function firstOf<Each extends Sender>(senders: readonly Each[]): Each[] {
   return senders.filter(({ from }, at) => senders.findIndex((each) => each.from === from) === at).slice(0, mostSenders);
 }
 
 /** Each stands in `picture` before what it calls. */
-function namedSenders(subject: Subject): Named[] {
+export function namedSenders(subject: Subject, ofUrl: typeof targetsOfUrl): Named[] {
   const { entries, world } = subject;
   // After `machines`, pods are named for their places.
   if (entries[0]?.kind === 'machines') return [];
@@ -70,11 +76,13 @@ function namedSenders(subject: Subject): Named[] {
   });
   return starts.map(({ from, index }, at) => {
     const rest = entries.slice(index + 1, starts[at + 1]?.index);
-    const listed = rest.flatMap((entry) => targetsOfEntry(subject, entry, from));
+    const listed = rest.flatMap((entry) =>
+      entry.kind === 'url' ? ofUrl(world, entry.url, from) : targetsOfEntry(entry),
+    );
     const end = listed.findIndex((target) => !isName(target) && !isRoute(target) && !target.startsWith('gateway/'));
-    const way = withServiceOfGoal(subject, from, end < 0 ? listed : listed.slice(0, end + 1));
+    const way = end < 0 ? listed : listed.slice(0, end + 1);
     const behind = listed.filter(isService).flatMap((service) => backendsOf(world, service));
-    return { from, url: rest.find((entry) => entry.kind === 'url')?.url, way, listed: [...listed, ...way, ...behind] };
+    return { from, url: rest.find((entry) => entry.kind === 'url')?.url, way, listed: [...listed, ...behind] };
   });
 }
 
@@ -91,13 +99,15 @@ function sendersOfVariables({ entries, world }: Subject): Named[] {
 }
 
 /** The entries may leave out the Service through which a goal calls a workload. */
-function withServiceOfGoal({ focus, world }: Subject, from: string, way: readonly string[]): readonly string[] {
-  if (focus?.isSecret || way.some((target) => isService(target) || isRoute(target))) return way;
+function withServiceOfGoal({ focus, world }: Subject, sender: Named): Named {
+  const { from, listed, way } = sender;
+  if (way.some((target) => isService(target) || isRoute(target))) return sender;
   const [service] = Object.values(focus?.lesson.goals ?? {})
     .flatMap(({ predicate }) => ('from' in predicate && isFrom(predicate, from) ? predicate.to : []))
     .flatMap((url) => targetsOfUrl(world, url, from))
     .filter((target) => serviceNamed(world, target));
-  return service === undefined ? way : [...way.filter((target) => !isWorkloadOrPod(target)), service];
+  if (service === undefined) return sender;
+  return { ...sender, way: [...way.filter((each) => !isWorkloadOrPod(each)), service], listed: [...listed, service] };
 }
 
 export function isFrom(goal: { readonly from: string }, from: string): boolean {
@@ -122,42 +132,41 @@ function isWorkloadOrPod(target: string): boolean {
   return target.startsWith('pod/') || workloadKindOf(target) !== undefined;
 }
 
-/** While the cause is secret, a backend that does not exist would give it away. */
-function targetsOfEntry({ focus, world }: Subject, entry: Entry, from: string): string[] {
-  if (entry.kind === 'url')
-    return targetsOfUrl(world, entry.url, from).filter(
-      (target, index) => !focus?.isSecret || index === 0 || objectNamed(world.kernel.state, target),
-    );
+function targetsOfEntry(entry: Entry): string[] {
   if (entry.kind !== 'object') return entry.kind === 'dns' ? ['dns'] : [];
   const { target } = entry;
   return /^(dns|gateway|httproute|ingress|service)\//.test(target) || isWorkloadOrPod(target) ? [target] : [];
 }
 
-/** Of several listed Services, its way leads to the one that it has called last in this step. Of several routes, it passes the one that served it last. */
-function withRequests({ focus, world }: Subject, { listed, ...sender }: Named): Sender {
+function withRequests({ world }: Subject, sender: Named): Named & Sender {
+  const { listed } = sender;
   const own = recentWays(world).filter((way) => senderOf(way) === sender.from);
   const isListed = (way: Way) =>
     (way.port === 0 && listed.at(-1) === 'dns') ||
     (way.route !== undefined && way.route.object === undefined && listed.some(isRoute)) ||
     touchedBy(world, way).some((target) => listed.includes(target));
-  const samples = samplesOf(own).filter(isListed);
-  const hasChoice = sender.url === undefined && new Set(listed.filter(isService)).size > 1 && !focus?.isSecret;
-  const hasRoutes = new Set(sender.way.filter(isRoute)).size > 1 && !focus?.isSecret;
+  return { ...sender, requests: alikeTo(own, samplesOf(own).filter(isListed)) };
+}
+
+/** Of several listed Services, its way leads to the one that it has called last in this step. Of several routes, it passes the one that served it last. */
+function withWayTaken({ focus, world }: Subject, { listed, ...sender }: Named & Sender): Sender {
+  const samples = samplesOf(sender.requests);
+  const hasChoice = sender.url === undefined && new Set(listed.filter(isService)).size > 1;
+  const hasRoutes = new Set(sender.way.filter(isRoute)).size > 1;
   const isChosen = (way: Way) => hasChoice && isCommand(way.from) && way.at >= (focus?.stepBeganAtUs ?? 0);
   const last = samples.findLast((way) => hasRoutes || isChosen(way));
   const taken = last ? targetsOfWay(world, last) : [];
   const isTaken = taken.some(isService) && taken.every((target) => listed.includes(target));
-  if (!isTaken) return { ...sender, requests: alikeTo(own, samples) };
+  if (!isTaken) return sender;
   const way = [...sender.way.filter(isName), ...taken];
   const alike = samples.filter((each) => targetsOfWay(world, each).at(-1) === way.at(-1));
-  return { ...sender, way, requests: alikeTo(own, alike) };
+  return { ...sender, way, requests: alikeTo(sender.requests, alike) };
 }
 
 /** All its requests count, wherever they end. */
-function loggingSender(subject: Subject, from: string): Sender {
-  const { entries, focus, world } = subject;
+function loggingSender({ entries, focus, world }: Subject, from: string, senders: readonly Named[]): Sender {
   const requests = recentWays(world).filter((way) => senderOf(way) === from && !isCommand(way.from));
-  const named = namedSenders(subject).find((sender) => sender.from === from);
+  const named = senders.find((sender) => sender.from === from);
   if (named && named.way.length > 0) return { from, url: named.url, way: named.way, requests };
   const serviceIn = (some: readonly Entry[]) => targetsOfEntries(some).find(isService);
   const [real] = samplesOf(requests)

@@ -21,19 +21,15 @@ export interface Endpoint {
   readonly isReady: boolean;
 }
 
-/**
- * @param isSecret  then a selector that picks the wrong pods does not show
- * @returns the targets of the workload that a Service is meant for, and of the other workloads and lone pods that it picks
- */
-export function backendsOf(world: World, target: string, isSecret = false): string[] {
+/** @returns the targets of the workload that a Service is meant for, and of the other workloads and lone pods that it picks */
+export function backendsOf(world: World, target: string): string[] {
   const service = serviceNamed(world, target);
   // An external name, or endpoints that were written by hand, may lead anywhere.
   if (service?.spec.type === 'ExternalName' || (service && !hasSelector(service) && endpointsOf(world, target)[0]))
     return [];
   const picked = service ? pickedBy(world, service) : [];
   const meant = namesakeOf(world, target) ?? (picked.length === 0 ? similarTo(world, target) : undefined);
-  if (meant === undefined) return picked;
-  return isSecret ? [meant] : [...new Set([meant, ...picked])];
+  return meant === undefined ? picked : [...new Set([meant, ...picked])];
 }
 
 /** The target of a pod's workload, or of the pod if it has none. */
@@ -99,7 +95,7 @@ function serversIn(world: World, namespace: string) {
   return workloadsIn(world, namespace).filter(({ kind }) => !kind.endsWith('Job'));
 }
 
-function namesakeOf(world: World, target: string): string | undefined {
+export function namesakeOf(world: World, target: string): string | undefined {
   const { namespace, name } = partsOfTarget(target);
   const namesake = named(serversIn(world, namespace), name) ?? named(all(world, 'Pod', namespace), name);
   return namesake && targetOf(namesake);

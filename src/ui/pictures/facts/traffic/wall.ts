@@ -15,16 +15,14 @@ import { type TrafficWords, trafficWords } from './words.ts';
 
 const mostDoors = 6;
 
-/**
- * While the cause is secret, it has only the policies that the entries name.
- * @param target  a workload or a pod
- */
-export function wallOf({ entries, focus, language, world }: Subject, target: string): Thing | undefined {
+/** @param target  a workload or a pod */
+export function wallOf(
+  { entries, language, world }: Subject,
+  target: string,
+  candidates = all(world, 'NetworkPolicy', partsOfEntry(target).namespace),
+): Thing | undefined {
   const named = targetsOfEntries(entries);
   const isNamed = (policy: NetworkPolicy) => named.includes(targetOf(policy));
-  const candidates = all(world, 'NetworkPolicy', partsOfEntry(target).namespace).filter(
-    (policy) => !focus?.isSecret || isNamed(policy),
-  );
   if (candidates.length === 0) return undefined;
   const workload = workloadNamed(world, target);
   const pods = podsOfEntry(world, target);

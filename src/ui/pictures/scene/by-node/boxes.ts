@@ -35,8 +35,6 @@ export function boxesOf(machines: Machines, pods: readonly Pod[]): { nodes: Node
       ? shown
       : shown.toSorted((a, b) => urgencyOf(machines, b) - urgencyOf(machines, a)).slice(0, boxesOfLargeCluster);
   const others = shown.filter((machine) => !boxed.includes(machine));
-  // If the symptom is that the API fails, the one machine that is not Ready would give the cause away.
-  const hidesPlanes = machines.isSecret && !hasEntry(machines.entries, 'node', 'nodes');
   return {
     nodes: [
       ...shown
@@ -47,7 +45,7 @@ export function boxesOf(machines: Machines, pods: readonly Pod[]): { nodes: Node
     planes: planes
       .filter((machine) => !boxed.includes(machine))
       .slice(0, mostControlPlanes)
-      .map(({ thing }) => (hidesPlanes ? { ...thing, ...unrevealed } : thing)),
+      .map(({ thing }) => thing),
   };
 }
 
@@ -66,23 +64,22 @@ function machinesIn(machines: Machines, pods: readonly Pod[]): Machine[] {
 
 /** A machine of the control plane has a node's box only while it is the subject, runs drawn pods or fails as a node. */
 function needsBox(machines: Machines, { isNamed, pods, thing, view }: Machine): boolean {
-  const { entries, isBeingBuilt, isSecret } = machines;
+  const { entries, isBeingBuilt } = machines;
   const isSubject = isNamed || showsPlacement(machines);
   const isLost =
     !isBeingBuilt && hasEntry(entries, 'nodes') && !hasEntry(entries, 'stage') && thing.health === 'broken';
-  const hasStopped = !isSecret && view.parts.some((part) => /^(kubelet|containerd)$/.test(part.name) && isFault(part));
+  const hasStopped = view.parts.some((part) => /^(kubelet|containerd)$/.test(part.name) && isFault(part));
   const hasPods = pods.some(({ lifecycle }) => lifecycle !== 'gone') || (pods.length > 0 && thing.isMissing === true);
   return isSubject || hasPods || isLost || hasStopped || view.state.endsWith('SchedulingDisabled');
 }
 
 function urgencyOf(machines: Machines, { isNamed, pods, thing, view }: Machine): number {
-  const hasFault = !machines.isSecret && view.parts.some(isFault);
   // A learner's scheduler may choose the control plane too, which must not hide a worker.
   const isWorker = view.role === 'worker';
   const reasons = [
     isNamed,
     isTrouble(thing),
-    hasFault,
+    view.parts.some(isFault),
     pods.some(isFault),
     hasOwnScheduler(machines) && isWorker,
     pods.length > 0,

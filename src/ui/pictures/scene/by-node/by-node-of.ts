@@ -1,18 +1,17 @@
 /** Arranges the chosen things by their nodes. A pod is wanted at the controllers, waits at the scheduler, and runs on a node. */
 
 import { isOver } from '../../../../sim/cluster/observe/objects.ts';
-import { apiServerOf, etcdOf, watcherOf } from '../../facts/machines/components.ts';
-import { type Machines, machinesOf } from '../../facts/machines/context.ts';
-import { kubectlOf } from '../../facts/machines/kubectl.ts';
+import { apiServerOf, watcherOf } from '../../facts/machines/components.ts';
+import type { Machines } from '../../facts/machines/context.ts';
 import { networkLinksOf } from '../../facts/machines/network.ts';
 import { hasOwnScheduler } from '../../facts/machines/nodes.ts';
 import { otherProgramsOf } from '../../facts/machines/parts.ts';
 import { linksOfUse } from '../../facts/objects/use-links.ts';
 import { lackingPodsOf } from '../../facts/pods/owner-of.ts';
-import { podsOf, podThingsOf, unlistedPodsOf } from '../../facts/pods/pod-of.ts';
+import { podsOf, podThingsOf } from '../../facts/pods/pod-of.ts';
 import { type ControlPlane, type DetailKind, isFault, type NodeBox, type Pod, working } from '../../facts/thing.ts';
-import { callersOf } from '../../facts/traffic/callers.ts';
 import { entranceThingOf } from '../../facts/traffic/entrances.ts';
+import type { View } from '../../facts/view.ts';
 import { effectsOf, hasEntry } from '../../subject/entries.ts';
 import { serviceNamed } from '../../subject/services.ts';
 import type { Subject } from '../../subject/subject.ts';
@@ -20,7 +19,6 @@ import { isOfSystem } from '../../subject/workloads.ts';
 import { chosenDetailsOf, showsAllMade } from '../chosen.ts';
 import { type ByNodeScene, noAttention, thingsOf } from '../cluster-scene.ts';
 import { senderKey, sentFromVisitors } from '../drawn-twice.ts';
-import { knownTrafficOf } from '../secrecy/known-links.ts';
 import { withoutSecrets } from '../secrecy/without-secrets.ts';
 import { boxesOf } from './boxes.ts';
 import { contentsOf } from './contents.ts';
@@ -30,21 +28,28 @@ const mostVisitors = 2;
 
 /** @param unplaced  the keys of pods that are drawn without their node, because a replay has yet to tell of the scheduler's choice */
 export function byNodeOf(subject: Subject, unplaced: readonly string[] = []): ByNodeScene {
-  const { entries, language, world } = subject;
-  const machines = machinesOf(subject);
-  const callers = callersOf(subject)
+  return withoutSecrets(subject, (view) => arranged(view, unplaced));
+}
+
+function arranged(subject: View, unplaced: readonly string[]): ByNodeScene {
+  const { entries, facts, language, world } = subject;
+  const { error, etcd, machines, you } = facts.machinesOf(subject);
+  const callers = facts
+    .callersOf(subject)
     .filter(({ visitor }, index) => index === 0 || !visitor.isMissing)
     .slice(0, mostVisitors);
   const contents = contentsOf(subject, callers);
-  const traffic = knownTrafficOf(subject, callers, contents.entrances.flat());
+  const traffic = facts.trafficOf(subject, callers, contents.entrances.flat());
   const alive = contents.pods.filter((pod) => !isOver(pod));
   // Finished pods matter only on the stage, or while no others exist.
   const listed = alive.length > 0 && !hasEntry(entries, 'stage') ? alive : contents.pods;
   const own = podThingsOf(subject, listed, 3).map((pod) => (unplaced.includes(pod.key) ? asWaiting(pod) : pod));
   // A component's pod that is deleted or outlives its object is no pod of the user's.
-  const unlisted = unlistedPodsOf(subject).filter(
-    ({ group, key }) => !isOfSystem(key.split('/')[1]) || (group !== '' && own.some((pod) => pod.group === group)),
-  );
+  const unlisted = facts
+    .unlistedPodsOf(subject)
+    .filter(
+      ({ group, key }) => !isOfSystem(key.split('/')[1]) || (group !== '' && own.some((pod) => pod.group === group)),
+    );
   const every = [...own, ...unlisted, ...traffic.gone.map(({ pod }) => pod)];
   // A visitor stands above the nodes. If it is a part of the user's application, it also keeps its place on its node.
   const isReplica = (key: string) => own.some((pod) => pod.key === key && pod.group !== '');
@@ -55,12 +60,11 @@ export function byNodeOf(subject: Subject, unplaced: readonly string[] = []): By
   );
   const sent = sentFromVisitors(traffic, twice);
   const { nodes, planes } = boxesOf(machines, pods);
-  const { error, you } = kubectlOf(machines);
   const plane: ControlPlane = {
     machines: planes,
     you,
     apiServer: apiServerOf(machines),
-    etcd: etcdOf(machines),
+    etcd,
     scheduler: watcherOf(machines, 'kube-scheduler', 'scheduler'),
     controllers: watcherOf(machines, 'kube-controller-manager', 'controllers'),
     waiting: podsOf(pods.filter(({ lifecycle, node }) => node === '' && lifecycle !== 'gone')),
@@ -98,7 +102,7 @@ export function byNodeOf(subject: Subject, unplaced: readonly string[] = []): By
   const things = thingsOf(scene);
   const keys = new Set(things.map(({ key }) => key));
   const links = [...network, ...sent.links, ...linksOfUse(subject, things)];
-  return withoutSecrets({ ...scene, links: links.filter(({ from, to }) => keys.has(from) && keys.has(to)) }, subject);
+  return { ...scene, links: links.filter(({ from, to }) => keys.has(from) && keys.has(to)) };
 }
 
 function asWaiting(pod: Pod): Pod {

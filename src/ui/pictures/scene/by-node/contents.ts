@@ -5,20 +5,17 @@ import type { Pod as ApiPod, ReplicaSet } from '../../../../sim/k8s/api/types.ts
 import { isPart } from '../../../cluster/cluster-map.ts';
 import { placementOfWorkload } from '../../facts/machines/placement.ts';
 import { objectThingOf } from '../../facts/objects/object-of.ts';
-import { chainOf, usesOf } from '../../facts/objects/references.ts';
 import { isBuilding } from '../../facts/objects/status.ts';
 import { justDeletedPods } from '../../facts/pods/deleted.ts';
 import { ownerThingOf } from '../../facts/pods/owner-of.ts';
 import { noPods, type Thing } from '../../facts/thing.ts';
-import { calleesOf } from '../../facts/traffic/callees.ts';
 import type { Caller } from '../../facts/traffic/callers.ts';
 import { isRoute, isService } from '../../facts/traffic/routes.ts';
-import { backendsOf } from '../../facts/traffic/services.ts';
 import { keepsCalling } from '../../facts/traffic/strip.ts';
+import type { View } from '../../facts/view.ts';
 import { hasEntry, targetsOfEntries } from '../../subject/entries.ts';
 import { all, targetOf } from '../../subject/objects.ts';
 import { byAge } from '../../subject/pods.ts';
-import type { Subject } from '../../subject/subject.ts';
 import {
   isOfUsers,
   podsOfEntry,
@@ -45,10 +42,10 @@ const mostObjects = 8;
 
 const hasOwnPlace = (target: string) => /^(pods?|service|ingress|httproute|grpcroute|node|dns)(\/|$)/.test(target);
 
-export function contentsOf(subject: Subject, callers: readonly Caller[]): Contents {
-  const { entries, focus, world } = subject;
+export function contentsOf(subject: View, callers: readonly Caller[]): Contents {
+  const { entries, facts, focus, world } = subject;
   const chosen = chosenOf(subject);
-  const behind = chosen.filter(isService).flatMap((service) => backendsOf(world, service, focus?.isSecret));
+  const behind = chosen.filter(isService).flatMap((service) => facts.backendsOf(world, service));
   const ofChosen = [...new Set([...chosen, ...behind])];
   const named = ofChosen.flatMap((target) => workloadNamed(world, target) ?? []);
   const addons = hasEntry(entries, 'addons') ? addonsIn(subject) : [];
@@ -82,26 +79,23 @@ export function contentsOf(subject: Subject, callers: readonly Caller[]): Conten
 }
 
 /** With the ReplicaSets that have no Deployment. */
-function workloadsOfUsers({ world }: Subject): (ReplicaSet | WorkloadObject)[] {
+function workloadsOfUsers({ world }: View): (ReplicaSet | WorkloadObject)[] {
   const sets = all(world, 'ReplicaSet').filter(({ metadata }) => !metadata.ownerReferences?.length);
   return [...workloadsIn(world), ...sets].filter(isOfUsers);
 }
 
-function addonsIn({ world }: Subject): WorkloadObject[] {
+function addonsIn({ world }: View): WorkloadObject[] {
   return workloadsIn(world).filter((workload) => !workload.kind.endsWith('Job') && !isOfUsers(workload));
 }
 
 /** What the callers call comes first. The stage always has a Service, if the users have one. */
 function entrancesOf(
-  { entries, focus, world }: Subject,
+  { entries, facts, focus, world }: View,
   callers: readonly Caller[],
   chosen: readonly string[],
 ): string[][] {
   const called = callers.map(({ way }) => way.filter((target) => isService(target) || isRoute(target)));
-  // While the cause is secret, a backend that is missing or unexpected would give it away.
-  const routes = chosen
-    .filter(isRoute)
-    .map((route) => [route, ...(focus?.isSecret ? [] : calleesOf(world, route).slice(0, 1))]);
+  const routes = chosen.filter(isRoute).map((route) => [route, ...facts.calleesOf(world, route).slice(0, 1)]);
   const ofStage = hasEntry(entries, 'stage')
     ? [...targetsOfEntries(focus?.firstPicture?.map(parseEntry) ?? []).filter(isService), ...newestService(world)]
     : [];
@@ -115,34 +109,35 @@ function entrancesOf(
     .filter(({ length }) => length > 0);
 }
 
-function newestService(world: Subject['world']): string[] {
+function newestService(world: View['world']): string[] {
   const own = all(world, 'Service').filter((service) => service.spec.selector && isOfUsers(service));
   return own.sort(byAge).map(targetOf).slice(-1);
 }
 
 /** A workload brings its claims for the entry `volumes`. */
-function objectsOf(subject: Subject, chosen: readonly string[]): string[] {
-  const claims = hasEntry(subject.entries, 'volumes') ? chosen.flatMap((target) => usesOf(subject, target).claims) : [];
+function objectsOf(subject: View, chosen: readonly string[]): string[] {
+  const { entries, facts, world } = subject;
+  const claims = hasEntry(entries, 'volumes') ? chosen.flatMap((target) => facts.usesOf(world, target).claims) : [];
   const targets = [
     ...chosen.filter((target) => !hasOwnPlace(target) || isAwaitedPod(subject, target)),
-    ...claims.flatMap((claim) => chainOf(subject, claim)),
+    ...claims.flatMap((claim) => facts.chainOf(world, claim)),
   ];
   return [...new Set(targets)];
 }
 
 /** A pod that the learner has yet to make is on no node. One that was deleted a moment ago still has its place there. */
-function isAwaitedPod(subject: Subject, target: string): boolean {
+function isAwaitedPod(subject: View, target: string): boolean {
   if (!target.startsWith('pod/') || !isBuilding(subject) || podsOfEntry(subject.world, target).length > 0) return false;
   return !justDeletedPods(subject).some((pod) => targetOf(pod) === target);
 }
 
-function thingOf(subject: Subject, target: string): Thing {
+function thingOf(subject: View, target: string): Thing {
   const workload = workloadNamed(subject.world, target);
   return workload ? withoutPods(subject, workload) : objectThingOf(subject, target);
 }
 
 /** Its pods stand on their nodes. */
-function withoutPods(subject: Subject, workload: WorkloadObject): Thing {
+function withoutPods(subject: View, workload: WorkloadObject): Thing {
   const owner = ownerThingOf(subject, workload);
   const details = [...owner.details, ...placementOfWorkload(subject, workload)];
   const drawn: typeof owner = { ...owner, details, pods: noPods, owners: [] };

@@ -1,20 +1,19 @@
 /** Arranges the chosen things by their owners. `wanted.ts`, `tiers.ts` and `groups.ts` make a plan of targets, which is then filled with things. */
 
 import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
-import { accessOf } from '../../facts/objects/access.ts';
 import { isKustomization } from '../../facts/objects/kustomization.ts';
 import { objectThingOf } from '../../facts/objects/object-of.ts';
 import { linksOfUse } from '../../facts/objects/use-links.ts';
 import { noPods, type Thing } from '../../facts/thing.ts';
-import { type Caller, callersOf } from '../../facts/traffic/callers.ts';
+import type { Caller } from '../../facts/traffic/callers.ts';
 import { entranceThingOf } from '../../facts/traffic/entrances.ts';
+import type { View } from '../../facts/view.ts';
 import { hasEntry, namesOfEntries } from '../../subject/entries.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { topOwnerOf } from '../../subject/workloads.ts';
 import { chosenDetailsOf } from '../chosen.ts';
 import { type ByOwnerScene, type Group, noAttention, thingsOfGroup } from '../cluster-scene.ts';
 import { senderKey, sentFromVisitors } from '../drawn-twice.ts';
-import { knownTrafficOf } from '../secrecy/known-links.ts';
 import { withoutSecrets } from '../secrecy/without-secrets.ts';
 import { groupsOf } from './groups.ts';
 import { notesOf } from './notes.ts';
@@ -27,10 +26,15 @@ import { wantedOf } from './wanted.ts';
 const mostVisitors = 3;
 
 export function byOwnerOf(subject: Subject): ByOwnerScene {
-  const everyCaller = callersOf(subject);
+  return stoppedAtWalls(withoutSecrets(subject, arranged));
+}
+
+function arranged(subject: View): ByOwnerScene {
+  const { facts } = subject;
+  const everyCaller = facts.callersOf(subject);
   const wanted = wantedOf(subject, everyCaller);
   const callers = everyCaller.filter((caller) => isShown(subject, wanted, caller)).slice(0, mostVisitors);
-  const access = accessOf(subject);
+  const access = facts.accessOf(subject);
   const ownKeys = [...callers.map(({ visitor }) => visitor), ...access.flat()].map(({ key }) => key);
   const hasOwnPlace = (target: string) => ownKeys.includes(target) || isKustomization(target);
   const rest = { ...wanted, targets: wanted.targets.filter((target) => !hasOwnPlace(target)) };
@@ -42,7 +46,7 @@ export function byOwnerOf(subject: Subject): ByOwnerScene {
   const twice = outside.filter(isInBox).map(({ visitor }) => visitor.key);
   const pods = outside.map(({ visitor }) => visitor.key).filter((key) => key.startsWith('pod/'));
   const { groups: plans, leftOut } = groupsOf(subject, rest, tiers, pods);
-  const traffic = knownTrafficOf(subject, callers, plans.flatMap(targetsOfGroup));
+  const traffic = facts.trafficOf(subject, callers, plans.flatMap(targetsOfGroup));
   const homeOf = ({ from, way }: Caller) =>
     plans.find((plan) => isInFrame(from, plan)) ??
     plans.find((plan) => targetsOfGroup(plan).some((target) => way.includes(target))) ??
@@ -64,7 +68,7 @@ export function byOwnerOf(subject: Subject): ByOwnerScene {
   const things = groups.flatMap(thingsOfGroup);
   const keys = new Set(things.map(({ key }) => key));
   const sent = sentFromVisitors(traffic, twice);
-  const scene: ByOwnerScene = {
+  return {
     kind: 'byOwner',
     language: subject.language,
     groups,
@@ -74,7 +78,6 @@ export function byOwnerOf(subject: Subject): ByOwnerScene {
     attention: noAttention,
     ...chosenDetailsOf(subject),
   };
-  return stoppedAtWalls(withoutSecrets(scene, subject));
 }
 
 /** Kustomizations are on the laptop, so they stand in a row of their own, before all namespaces. */

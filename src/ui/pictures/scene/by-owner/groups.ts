@@ -1,9 +1,9 @@
 /** Puts the tiers into groups: one for each application, in the order of its calls, within the frame of its release or namespace. */
+
 import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
-import { calleesOf } from '../../facts/traffic/callees.ts';
 import { isRoute } from '../../facts/traffic/routes.ts';
-import type { Subject } from '../../subject/subject.ts';
+import type { View } from '../../facts/view.ts';
 import { type GroupPlan, isEntrance, isFrame, RELEASE, type TierPlan, targetsOfTier } from './plan.ts';
 import type { Wanted } from './tiers.ts';
 
@@ -26,12 +26,7 @@ interface Stop {
 }
 
 /** @param callers  the targets of the pods that are drawn as visitors */
-export function groupsOf(
-  subject: Subject,
-  wanted: Wanted,
-  tiers: readonly TierPlan[],
-  callers: readonly string[],
-): Plan {
+export function groupsOf(subject: View, wanted: Wanted, tiers: readonly TierPlan[], callers: readonly string[]): Plan {
   const rankOf = ({ targets }: Stop) =>
     Math.min(wanted.targets.length, ...targets.map((each) => wanted.targets.indexOf(each)).filter((at) => at >= 0));
   const stops = [
@@ -70,12 +65,11 @@ export function groupsOf(
   };
 }
 
-/** Who calls whom would tell more than `kubectl get`. */
-function callsAmong({ focus, world }: Subject, stops: readonly Stop[]): Map<Stop, Stop[]> {
+function callsAmong({ facts, world }: View, stops: readonly Stop[]): Map<Stop, Stop[]> {
   return new Map(
     stops.map((stop) => {
       const callers = stop.tier?.boxes.slice(0, mostCallers) ?? stop.targets;
-      const callees = focus?.isSecret ? [] : callers.flatMap((caller) => calleesOf(world, caller));
+      const callees = callers.flatMap((caller) => facts.calleesOf(world, caller));
       const called = callees.flatMap((callee) => stops.filter(({ targets }) => targets.includes(callee)));
       return [stop, [...new Set(called)].filter((each) => each !== stop)];
     }),

@@ -8,7 +8,7 @@ import { isRecent } from '../../facts/ages.ts';
 import { hasJustRestarted } from '../../facts/pods/details.ts';
 import { hasNoPower } from '../../facts/pods/pod-state.ts';
 import { podWords } from '../../facts/pods/words.ts';
-import { isFault, type Owner, type Pod, type Pods } from '../../facts/thing.ts';
+import { isFault, type Owner, type Pod, type Pods, type Thing } from '../../facts/thing.ts';
 import { all, textAt } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { podsOfEntry, workloadNamed } from '../../subject/workloads.ts';
@@ -104,12 +104,13 @@ function symptomOfRestarts(subject: Subject, key: string): Note | undefined {
   return pod && symptom(key, 'warning', podWords[language].restarts(podView(pod).restarts));
 }
 
-/** A lesson names only the machines that have some of its pods. */
+/** A lesson names only the machines on which it has lost pods. */
 function notesOnPower(subject: Subject, groups: readonly Group[]): Note[] {
   const { focus, language, world } = subject;
-  const used = groups.flatMap(thingsOfGroup).flatMap((thing) => ('node' in thing ? String(thing.node) : []));
+  const isGone = (thing: Thing): thing is Pod => 'lifecycle' in thing && thing.lifecycle === 'gone';
+  const used = groups.flatMap(thingsOfGroup).flatMap((thing) => (isGone(thing) ? thing.node : []));
   const machines = focus ? used : all(world, 'Node').map(({ metadata }) => metadata.name);
-  const dead = [...new Set(machines)].filter((machine) => hasNoPower(subject, machine)).sort();
+  const dead = [...new Set(machines)].filter((machine) => hasNoPower(world, machine)).sort();
   const text = byOwnerWords[language].noPower(dead.slice(0, mostNames), dead.length - mostNames);
   return dead.length === 0 ? [] : [symptom(undefined, 'broken', text)];
 }

@@ -1,14 +1,15 @@
 /** Where each pod of a StatefulSet has a claim of its own, a claim also stands for its volume. It then fits beside its pod. */
+
 import { usersOf } from '../../facts/objects/references.ts';
 import { claimsOfSet } from '../../facts/objects/set-claims.ts';
 import { objectWordsIn } from '../../facts/objects/words.ts';
 import { isFault, isTrouble, type Thing } from '../../facts/thing.ts';
-import type { Subject } from '../../subject/subject.ts';
+import type { View } from '../../facts/view.ts';
 import { namedOf } from '../chosen.ts';
 import type { Tier } from '../cluster-scene.ts';
 
 /** The tier stays as it is if it has a single claim, another chain, or a volume that is the subject or at fault. */
-export function withOwnClaims(subject: Subject, tier: Tier): Tier {
+export function withOwnClaims(subject: View, tier: Tier): Tier {
   const { chains, owners } = tier;
   const [owner, other] = owners;
   if (!owner || other || chains.length === 0 || Math.max(owner.wanted ?? 0, chains.length) < 2) return tier;
@@ -23,7 +24,7 @@ export function withOwnClaims(subject: Subject, tier: Tier): Tier {
   return { ...tier, chains: claims.map((claim) => [claim]), hasOwnClaims: true };
 }
 
-function withVolume({ language, world }: Subject, claim: Thing, next: Thing | undefined): Thing {
+function withVolume({ language, world }: View, claim: Thing, next: Thing | undefined): Thing {
   const isKept = !isTrouble(claim) && usersOf(world, claim.key).length === 0;
   const details = next?.shape === 'volume' ? next.details : [];
   return { ...claim, details, word: isKept ? objectWordsIn[language].kept : claim.word };

@@ -1,4 +1,5 @@
 /** Fills the plan of a tier with its things. */
+
 import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import { storedObject } from '../../../../sim/cluster/observe/revisions.ts';
 import { neutraliseLine } from '../../../words/line.ts';
@@ -13,9 +14,8 @@ import { emptyPlace, noPods, type Owner, type Pod, type Thing } from '../../fact
 import type { Caller } from '../../facts/traffic/callers.ts';
 import { entranceThingOf } from '../../facts/traffic/entrances.ts';
 import type { Traffic } from '../../facts/traffic/traffic-of.ts';
-import { wallOf } from '../../facts/traffic/wall.ts';
+import type { View } from '../../facts/view.ts';
 import { all, named, targetOf } from '../../subject/objects.ts';
-import type { Subject } from '../../subject/subject.ts';
 import { partsOfEntry, podsOfEntry, workloadKindOf, workloadNamed } from '../../subject/workloads.ts';
 import { type Tier, thingsOfTier } from '../cluster-scene.ts';
 import { withOwnClaims } from './own-claims.ts';
@@ -24,13 +24,14 @@ import { isWallToCome } from './tiers.ts';
 
 /** @param hasWall  a policy that picks the pods is drawn, although the plan does not name it */
 export function tierOf(
-  subject: Subject,
+  subject: View,
   plan: TierPlan,
   callers: readonly Caller[],
   gone: Traffic['gone'],
   hasWall: boolean,
 ): Tier {
-  const walls = hasWall || plan.policies.length > 0 ? plan.boxes.slice(0, 4).map((box) => wallOf(subject, box)) : [];
+  const walls =
+    hasWall || plan.policies.length > 0 ? plan.boxes.slice(0, 4).map((box) => subject.facts.wallOf(subject, box)) : [];
   const places = plan.policies
     .filter((policy) => isWallToCome(subject, policy))
     .map((policy): Thing => ({ ...objectThingOf(subject, policy), shape: 'policy' }));
@@ -49,7 +50,7 @@ export function tierOf(
   return withOwnClaims(subject, { ...tier, pods });
 }
 
-function ownerAt(subject: Subject, target: string): Owner {
+function ownerAt(subject: View, target: string): Owner {
   const { kind, namespace, name } = partsOfTarget(target);
   const { world } = subject;
   const workload =
@@ -60,7 +61,7 @@ function ownerAt(subject: Subject, target: string): Owner {
 }
 
 /** Oldest first, and then the places of those that do not exist. */
-function lonePodsOf(subject: Subject, targets: readonly string[]): Pod[] {
+function lonePodsOf(subject: View, targets: readonly string[]): Pod[] {
   const gone = justDeletedPods(subject);
   const objectsAt = (target: string) => {
     const listed = podsOfEntry(subject.world, target);
@@ -69,8 +70,7 @@ function lonePodsOf(subject: Subject, targets: readonly string[]): Pod[] {
   const missing = targets.filter((target) => objectsAt(target).length === 0);
   const pods = podThingsOf(subject, [...new Set(targets.flatMap(objectsAt))].sort(oldestFirst));
   return [
-    // Their revisions would tell their owners.
-    ...pods.map((pod) => (subject.focus?.isSecret ? { ...pod, revision: undefined } : pod)),
+    ...pods,
     ...missing.map((target): Pod => {
       // `pods/app=web` and `pods/web-` are both called `web`.
       const name = neutraliseLine(/[^=]*?(?=-?(,|$))/.exec(partsOfEntry(target).name)?.[0] ?? '');
@@ -81,7 +81,7 @@ function lonePodsOf(subject: Subject, targets: readonly string[]): Pod[] {
 }
 
 /** The step before a task is already secret, although the learner has yet to create what will fail. */
-function placeFor(subject: Subject, target: string) {
+function placeFor(subject: View, target: string) {
   const { focus, language, world } = subject;
   const isToCome = focus?.lesson.mode === 'learn' && !storedObject(world.kernel.state, target);
   return isToCome ? emptyPlace(objectWordsIn[language].notYet) : absenceOf(subject, target);

@@ -1,17 +1,13 @@
 /** Gives each target its place in a tier: a Service above its pods, settings on the left, and everything else on the right. */
+
 import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { matchesSelector, selectorOf } from '../../../../sim/k8s/api/selector.ts';
-import { bindingNamed, endsOfBinding } from '../../facts/objects/access.ts';
-import { chainOf, usesOf } from '../../facts/objects/references.ts';
 import { isBuilding } from '../../facts/objects/status.ts';
-import { rivalsBehind } from '../../facts/pods/revisions.ts';
 import { isService } from '../../facts/traffic/routes.ts';
-import { backendsOf } from '../../facts/traffic/services.ts';
+import type { View } from '../../facts/view.ts';
 import { hasEntry } from '../../subject/entries.ts';
-import { all, named, targetOf, textAt, textsAt } from '../../subject/objects.ts';
-import { selectionOf, serviceNamed } from '../../subject/services.ts';
-import type { Subject } from '../../subject/subject.ts';
+import { all, named, textAt, textsAt } from '../../subject/objects.ts';
 import { isOfSystem, podsOfEntry, templateOf, topOwnerOf, workloadNamed } from '../../subject/workloads.ts';
 import { emptyTier, isBox, isEntrance, isFrame, isLonePod, isSource, type TierPlan, targetsOfTier } from './plan.ts';
 
@@ -32,11 +28,14 @@ const mostChains = 4;
 const mostOfStatefulSet = 6;
 
 /** @param elsewhere  the targets that have another place */
-export function tiersOf(subject: Subject, wanted: Wanted, elsewhere: readonly string[]): TierPlan[] {
+export function tiersOf(subject: View, wanted: Wanted, elsewhere: readonly string[]): TierPlan[] {
   const others = wanted.targets.filter(
     (each) => !isService(each) && !isBox(each) && !isEntrance(each) && !isFrame(each),
   );
-  const chainFor = (target: string) => chainAt(subject, target).filter((each) => !elsewhere.includes(each));
+  const chainFor = (target: string) =>
+    (isSource(target) ? [target] : subject.facts.chainOf(subject.world, target)).filter(
+      (each) => !elsewhere.includes(each),
+    );
   const chains = new Map(others.map((target) => [target, chainFor(target)]));
   // A chain may end at a workload or a Service, as that of an autoscaler does.
   const ends = wanted.targets.flatMap((target) => chains.get(target) ?? target);
@@ -59,18 +58,10 @@ export function tiersOf(subject: Subject, wanted: Wanted, elsewhere: readonly st
   return withLonePodsTogether(tiers).map(bounded);
 }
 
-/** A binding stands between its first user and its role. */
-function chainAt(subject: Subject, target: string): string[] {
-  const binding = subject.focus?.isSecret ? undefined : bindingNamed(subject.world, target);
-  if (!binding) return isSource(target) ? [target] : chainOf(subject, target);
-  const { role, users } = endsOfBinding(binding);
-  return [...users.slice(0, 1), target, role];
-}
-
 /** Services that share a workload share its tier, and so do the pods of one operator's object. */
-function addPods(subject: Subject, wanted: Wanted, tiers: TierPlan[], target: string): void {
-  const { world } = subject;
-  const own = isService(target) ? boxesBehind(subject, wanted, target) : [target];
+function addPods(subject: View, wanted: Wanted, tiers: TierPlan[], target: string): void {
+  const { facts, world } = subject;
+  const own = isService(target) ? facts.boxesBehind(world, target, wanted.targets) : [target];
   const boxes = own.map((box) => topOwnerOf(world, box));
   const familyOf = (box: string) =>
     (box.startsWith('pod/') && textAt(objectNamed(world.kernel.state, box), 'metadata.ownerReferences.uid')) || box;
@@ -87,22 +78,13 @@ function addPods(subject: Subject, wanted: Wanted, tiers: TierPlan[], target: st
   tier.boxes.splice(0, tier.boxes.length, ...new Set(all));
 }
 
-/** Only the wires say which of them get traffic. That a Service picks several workloads may be the cause, so it then has their pods in one box. */
-function boxesBehind({ focus, world }: Subject, { targets }: Wanted, target: string): string[] {
-  const backends = backendsOf(world, target, focus?.isSecret);
-  const [service, selection] = [serviceNamed(world, target), selectionOf(world, target)];
-  if (!focus?.isSecret)
-    return [...new Set([...(service ? rivalsBehind(world, service).map(targetOf) : []), ...backends])];
-  return selection && backends.length > 1 && !backends.some((each) => targets.includes(each)) ? [selection] : backends;
-}
-
-function usesOfTier(subject: Subject, { boxes }: TierPlan): string[] {
-  const uses = boxes.slice(0, mostWorkloads).map((box) => usesOf(subject, box));
+function usesOfTier({ facts, world }: View, { boxes }: TierPlan): string[] {
+  const uses = boxes.slice(0, mostWorkloads).map((box) => facts.usesOf(world, box));
   return [...new Set(uses.flatMap(({ claims, settings }) => [...settings, ...claims]))];
 }
 
 /** Whether a NetworkPolicy picks the tier's pods. */
-function isPickedBy({ world }: Subject, target: string, { boxes }: TierPlan): boolean {
+function isPickedBy({ world }: View, target: string, { boxes }: TierPlan): boolean {
   const { kind, namespace, name } = partsOfTarget(target);
   const policy = kind === 'networkpolicy' && named(all(world, 'NetworkPolicy', namespace), name);
   if (!policy) return false;
@@ -115,13 +97,13 @@ function isPickedBy({ world }: Subject, target: string, { boxes }: TierPlan): bo
 }
 
 /** The learner has yet to create this policy. */
-export function isWallToCome(subject: Subject, target: string): boolean {
+export function isWallToCome(subject: View, target: string): boolean {
   return target.startsWith('networkpolicy/') && isBuilding(subject) && !objectNamed(subject.world.kernel.state, target);
 }
 
 /** The tier that uses the first object of a chain, that the chain leads to, that the object owns, or that the entries name next to it. */
 function homeOf(
-  { world }: Subject,
+  { world }: View,
   { named: listed }: Wanted,
   uses: ReadonlyMap<TierPlan, readonly string[]>,
   chain: readonly string[],

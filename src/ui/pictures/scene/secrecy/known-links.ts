@@ -5,8 +5,9 @@ import { linksOfUse } from '../../facts/objects/use-links.ts';
 import { type Link, type Thing, unrevealed } from '../../facts/thing.ts';
 import type { Caller } from '../../facts/traffic/callers.ts';
 import { isName, isRoute, isService } from '../../facts/traffic/routes.ts';
-import { backendsOf, endpointsOf } from '../../facts/traffic/services.ts';
+import { endpointsOf } from '../../facts/traffic/services.ts';
 import { type Traffic, trafficOf } from '../../facts/traffic/traffic-of.ts';
+import type { View } from '../../facts/view.ts';
 import { targetOf } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { exists } from '../../subject/touched.ts';
@@ -16,8 +17,7 @@ import { type ClusterScene, type Tier, thingsOfTier } from '../cluster-scene.ts'
 import { areEndpointsShown, shownDetailsOf } from './shown.ts';
 
 /** What a visitor calls is no secret. Where its requests end may be the cause. @param targets  as for `trafficOf` */
-export function knownTrafficOf(subject: Subject, callers: readonly Caller[], targets: readonly string[]): Traffic {
-  if (!subject.focus?.isSecret) return trafficOf(subject, callers, targets);
+export function knownTrafficOf(subject: View, callers: readonly Caller[], targets: readonly string[]): Traffic {
   const services = [...new Set([...callers.flatMap(({ way }) => way), ...targets])].filter(isService);
   const links = [
     ...callers.flatMap(({ visitor, way: [to] }) => (to ? plainLink(visitor.key, to) : [])),
@@ -42,17 +42,22 @@ export function knownLinksOf(scene: ClusterScene, things: readonly Thing[], subj
   // `kubectl get` prints the volume of a claim, and the wires of a Service follow its endpoints.
   const isKnown = ({ from, to }: Link) =>
     drawn.get(from)?.shape === 'claim' || (!isService(from) && isLookedInto(from, to) && isLookedInto(to, from));
-  const tiers = scene.kind === 'byOwner' ? scene.groups.flatMap((group) => group.tiers) : [];
   const links = [
     ...scene.links.flatMap((link) => {
       if (link.kind !== 'traffic') return [];
       if (link.health !== 'unknown' || !isKnown(link)) return link;
       return trafficOf(subject, [], [link.from]).links.filter(({ to }) => to === link.to);
     }),
-    ...tiers.flatMap(usesMeantIn).filter((link) => !isKnown(link)),
+    ...tiersIn(scene)
+      .flatMap(usesMeantIn)
+      .filter((link) => !isKnown(link)),
     ...linksOfUse(subject, things).filter(isKnown),
   ];
   return [...new Map(links.map((link) => [`${link.from} ${link.to}`, link])).values()];
+}
+
+export function tiersIn(scene: ClusterScene): Tier[] {
+  return scene.kind === 'byOwner' ? scene.groups.flatMap((group) => group.tiers) : [];
 }
 
 function plainLink(from: string, to: string): Link {
@@ -64,7 +69,7 @@ function unknownLink(kind: Link['kind'], from: string, to: string): Link {
 }
 
 /** A picture lists its entries in the order of a request, so each entrance is meant to lead to the next. */
-function linksAlong({ world }: Subject, way: readonly string[]): Link[] {
+export function linksAlong({ world }: Subject, way: readonly string[]): Link[] {
   const isOuter = (target: string) => isName(target) || isRoute(target) || target.startsWith('gateway/');
   return way.flatMap((from, index) => {
     const to = way[index + 1];
@@ -74,12 +79,13 @@ function linksAlong({ world }: Subject, way: readonly string[]): Link[] {
 }
 
 /** A pod that is not Ready has no wire, as `kubectl get` tells. The rules on the nodes stay secret also when the endpoints are known. */
-function wiresOf(subject: Subject, service: string): Link[] {
-  const { world } = subject;
+function wiresOf(subject: View, service: string): Link[] {
+  const { facts, world } = subject;
   if (!exists(world, service)) return [];
   if (areEndpointsShown(subject, service))
     return endpointsOf(world, service).flatMap(({ isReady, pod }) => (isReady && pod ? plainLink(service, pod) : []));
-  return backendsOf(world, service, true)
+  return facts
+    .backendsOf(world, service)
     .flatMap((backend) => podsOfEntry(world, backend))
     .filter((pod) => isTrue(pod, 'Ready') && !pod.metadata.deletionTimestamp)
     .map((pod) => unknownLink('traffic', service, targetOf(pod)));

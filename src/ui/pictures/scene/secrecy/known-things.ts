@@ -1,4 +1,5 @@
 /** A thing as the learner knows it: the state that `kubectl get` prints, and the details that a command has shown. */
+
 import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
 import { podView } from '../../../cluster/cluster-view.ts';
 import { isPod } from '../../facts/ages.ts';
@@ -8,6 +9,7 @@ import { printedRemark } from '../../facts/remark.ts';
 import { type Detail, type DetailKind, type Shape, type Thing, unrevealed, type Visitor } from '../../facts/thing.ts';
 import { printedStateOfEntrance } from '../../facts/traffic/entrances.ts';
 import { printedStateOfDns } from '../../facts/traffic/names.ts';
+import { isPastSecret } from '../../subject/focus.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { shownDetailsOf } from './shown.ts';
 import { unknownWordsIn } from './words.ts';
@@ -29,7 +31,7 @@ const askable: Readonly<Partial<Record<Shape, readonly Askable[]>>> = {
 export function printedStateOf(subject: Subject, thing: Thing): Partial<Omit<Visitor, 'shape'>> {
   const object = objectNamed(subject.world.kernel.state, thing.key);
   switch (thing.shape) {
-    // Boxes count these and are chosen by them, so their facts are read from the API in the first place.
+    // Boxes count these and are chosen by them, so the view has reduced them already.
     case 'component':
     case 'node':
     case 'owner':
@@ -39,7 +41,7 @@ export function printedStateOf(subject: Subject, thing: Thing): Partial<Omit<Vis
     case 'user':
       return {};
     case 'visitor':
-      return { answer: '' };
+      return { answer: '', ...(isPastSecret(subject) && isVisitor(thing) && withoutVersions(thing)) };
     case 'name':
       return { ...(thing.key === 'dns' ? printedStateOfDns(subject) : unrevealed), isMissing: false };
     case 'file':
@@ -52,6 +54,14 @@ export function printedStateOf(subject: Subject, thing: Thing): Partial<Omit<Vis
     default:
       return object ? statusOf(subject, object) : {};
   }
+}
+
+function isVisitor(thing: Thing): thing is Visitor {
+  return thing.shape === 'visitor';
+}
+
+function withoutVersions({ shares, visits }: Visitor): Partial<Visitor> {
+  return { visits: visits.map(({ outcome }) => ({ outcome })), shares: shares && [] };
 }
 
 /** `kubectl get` prints them for the whole pod, and not for each container. */

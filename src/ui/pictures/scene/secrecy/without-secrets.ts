@@ -1,27 +1,37 @@
 /**
- * Takes out of a scene what would tell the cause that the learner has to find, and marks it as unknown until a command has shown it.
- * Both arrangements end with this step. It keeps only what it lists, so a new detail or link is secret without further code.
+ * The one place that hides the cause which the learner has to find. Both arrangements run inside it.
+ * It hands them a reduced view to choose by, and then keeps of their scene only what it lists, so a new detail or link is secret without further code.
  */
-import { type Detail, type DetailKind, type Link, unrevealed } from '../../facts/thing.ts';
-import { effectsOf } from '../../subject/entries.ts';
+
+import { type Detail, type DetailKind, type Link, type Thing, unrevealed } from '../../facts/thing.ts';
+import type { View } from '../../facts/view.ts';
+import { effectsOf, hasEntry } from '../../subject/entries.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { type ClusterScene, thingsOf } from '../cluster-scene.ts';
 import { mapThings } from '../map-things.ts';
-import { knownLinksOf } from './known-links.ts';
+import { knownLinksOf, tiersIn } from './known-links.ts';
 import { knownDetailsOf, printedStateOf, restartsOf } from './known-things.ts';
+import { viewOf } from './known-view.ts';
 
-export function withoutSecrets<Scene extends ClusterScene>(scene: Scene, subject: Subject): Scene {
-  if (subject.focus?.isSecret) return withSymptomAlone(scene, subject);
+export function withoutSecrets<Scene extends ClusterScene>(subject: Subject, arrange: (view: View) => Scene): Scene {
+  const view = viewOf(subject);
+  const scene = arrange(view);
+  if (subject.focus?.isSecret) return withSymptomAlone(scene, view);
   return isCauseSought(subject) ? withoutClues(scene, subject) : scene;
 }
 
 /** Until the learner has named a suspect, the scene has only what `kubectl get` prints. */
 function withSymptomAlone<Scene extends ClusterScene>(scene: Scene, subject: Subject): Scene {
   const links = knownLinksOf(scene, thingsOf(scene), subject);
+  // If the symptom is that the API fails, the one machine that is not Ready would give the cause away.
+  const planes = scene.kind === 'byNode' && !hasEntry(subject.entries, 'node', 'nodes') ? scene.plane.machines : [];
+  // Their revisions would tell their owners.
+  const lone: readonly Thing[] = tiersIn(scene).flatMap(({ pods }) => pods.listed);
   return mapThings({ ...scene, links }, (thing) => {
     const isKept = ({ isSymptom, kind }: Detail) => kind === 'node' || isSymptom === true || thing.shape === 'user';
     const details = [...restartsOf(subject, thing), ...knownDetailsOf(subject, thing, scene.askedDetails, isKept)];
-    return { ...printedStateOf(subject, thing), details };
+    const state = planes.includes(thing) ? unrevealed : printedStateOf(subject, thing);
+    return { ...state, ...(lone.includes(thing) && { revision: undefined }), details };
   });
 }
 
