@@ -26,6 +26,12 @@ for (const lesson of sweep(
     });
     const played = await openTutor(100, 'en', { lessonId: lesson.id });
     played.close();
+    // The clock stands, so a command that waits needs time from here.
+    const waiting = setInterval(
+      () => played.tutor.shell?.terminal.isBusy && played.tutor.cluster.pass(100, 100),
+      1_000,
+    );
+    onTestFinished(() => clearInterval(waiting));
     await played.settled();
     const { read } = DrawingMemo.prototype;
     for (const { id } of lesson.steps.slice(0, -1)) {
