@@ -10,6 +10,8 @@ const NAMES: readonly (readonly [end: RegExp, en: string, es: string])[] = [
   [/^metadata\.annotations\.(.+)$/, 'the annotation $1', 'la anotación $1'],
   [/^metadata\.ownerReferences.*$/, 'the owner', 'el dueño'],
   [/^(?:data|stringData)\.(.+)$/, 'the key $1', 'la clave $1'],
+  [/^status\.conditions\.(.+)\.status$/, 'the condition $1', 'la condición $1'],
+  [/^status\.phase$/, 'the phase', 'la fase'],
   [/^stringData$/, 'data', 'data'],
   [/\benv\.(.+)\.value$/, 'the variable $1', 'la variable $1'],
   [/\benv\.value$/, "a variable's value", 'el valor de una variable'],

@@ -188,7 +188,7 @@ export const english = {
   fieldForbidden: (what: string, field: string, seen: string) =>
     `In ${what}, ${field} has ${seen}, which the task does not allow.`,
   fieldNeeds: (what: string, field: string, wanted: string) =>
-    `${what} has no ${field}${wanted && `; it needs ${wanted}`}.`,
+    `${what} has ${no(field)}${wanted && `; it needs ${wanted}`}.`,
   fieldHasOther: (what: string, field: string, seen: string, wanted: string) =>
     `In ${what}, ${field} has ${seen}, but not ${wanted}.`,
   fieldMisplaced: (what: string, seen: string, wanted: string) => `${what} sets ${seen}, but not ${wanted}.`,

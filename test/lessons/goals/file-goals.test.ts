@@ -88,11 +88,7 @@ test.each<[string, string | undefined, string[], string[]]>([
     'has: { data: { soup: leek } }',
     PEA,
     [],
-    [
-      'In m.yaml, the key soup is pea.',
-      'In m.yaml, the key soup is pea, not leek.',
-      'In m.yaml, data.soup is pea, not leek.',
-    ],
+    ['In m.yaml, the key soup is pea.', 'In m.yaml, the key soup is pea, not leek.'],
   ],
   ['lacks: pea', PEA, [], ['Line 4 of m.yaml still has “pea”.']],
   ['applied: true', PEA, [], [`${NOT_APPLIED} There is no configmap/menu.`]],

@@ -119,7 +119,7 @@ test.each<[string, string, string[]]>([
   [
     'a: [{ name: x, b: 1 }, { name: y, b: 2 }]',
     'a: [{ name: y, b: 3 }]',
-    ['In it, b of a is 2.', 'In it, b of a is 2, not 3.', 'In it, a.b is 2, not 3.'],
+    ['In it, b of a is 2.', 'In it, b of a is 2, not 3.'],
   ],
   [
     'a: [{ name: x }, { name: y }]',
@@ -130,9 +130,9 @@ test.each<[string, string, string[]]>([
   [
     'a: [{ b: 1 }]',
     'a: [{ $any: [{ c: 1 }, { b: 2 }] }]',
-    ['=', 'In it, a lacks c: 1 or b: 2.', 'In it, a.b is 1, not 2.'],
+    ['=', 'In it, a lacks c: 1 or b: 2.', 'In it, b of a is 1, not 2.'],
   ],
-  ['', 'a: { b: { c: 1 } }', ['it has no a.', 'it has no c of a; it should be 1.', 'it has no a.b.c; it should be 1.']],
+  ['', 'a: { b: { c: 1 } }', ['it has no a.', 'it has no c of a; it should be 1.']],
   ['', 'a: [x]', ['it has no a.', 'it has no a; it should be x.', 'it has no a; it needs x.']],
   ['', 'a: { $only: [x] }', ['it has no a.', 'it has no a; it should be x.', 'it has no a; it needs x.']],
   ['', 'a: { $any: [x, y] }', ['it has no a.', 'it has no a; it should be x or y.']],
@@ -143,7 +143,7 @@ test.each<[string, string, string[]]>([
     [
       'it has no httpGet of probe.',
       'it has no port of probe; it should be 80.',
-      'In it, probe has exec, but not httpGet.port: 80.',
+      'In it, probe has exec, but not httpGet: port: 80.',
     ],
   ],
   [
@@ -151,23 +151,11 @@ test.each<[string, string, string[]]>([
     'a: { e: 2 }',
     ['it has no e of a.', 'it has no e of a; it should be 2.', 'In it, a has b, c, d, but not e: 2.'],
   ],
-  [
-    'a: { b: 1, c: 1, d: 1, f: 1 }',
-    'a: { e: 2 }',
-    ['it has no e of a.', 'it has no e of a; it should be 2.', 'it has no a.e; it should be 2.'],
-  ],
-  [
-    'a: {}',
-    'a: { e: 2 }',
-    ['it has no e of a.', 'it has no e of a; it should be 2.', 'it has no a.e; it should be 2.'],
-  ],
-  [
-    'spec: { b: 1 }',
-    'spec: { e: 2 }',
-    ['it has no e.', 'it has no e; it should be 2.', 'it has no spec.e; it should be 2.'],
-  ],
-  ['status: { b: 1 }', 'status: { e: 2 }', ['=', '=', 'it has no status.e; it should be 2.']],
-  ['spec: {}', 'spec: { taints: [x] }', ['=', '=', 'it has no spec.taints; it needs x.']],
+  ['a: { b: 1, c: 1, d: 1, f: 1 }', 'a: { e: 2 }', ['it has no e of a.', 'it has no e of a; it should be 2.']],
+  ['a: {}', 'a: { e: 2 }', ['it has no e of a.', 'it has no e of a; it should be 2.']],
+  ['spec: { b: 1 }', 'spec: { e: 2 }', ['it has no e.', 'it has no e; it should be 2.']],
+  ['status: { b: 1 }', 'status: { e: 2 }', ['=', '=', 'it has no e of status; it should be 2.']],
+  ['spec: {}', 'spec: { taints: [x] }', ['=', '=', 'it has no taints; it needs x.']],
   [
     'data: { SOUP: x }',
     'data: { soup: x }',
@@ -176,33 +164,29 @@ test.each<[string, string, string[]]>([
   [
     'top: { mid: { a: [{ tier: x }], b: {} } }',
     'top: { mid: { b: { tier: x } } }',
-    ['it has no tier of top.', 'it has no tier of top; it should be x.', 'it sets mid.a.tier, but not mid.b.tier.'],
+    ['it has no tier of top.', 'it has no tier of top; it should be x.', 'it sets mid: a: tier, but not mid: b: tier.'],
   ],
   [
     'status: { tier: x }, a: { tier: y }, c: { other: x }',
     'b: { tier: x }',
-    ['it has no b.', 'it has no tier of b; it should be x.', 'it has no b.tier; it should be x.'],
+    ['it has no b.', 'it has no tier of b; it should be x.'],
   ],
-  [
-    'a: { name: x }',
-    'b: { name: x }',
-    ['it has no b.', 'it has no name of b; it should be x.', 'it has no b.name; it should be x.'],
-  ],
+  ['a: { name: x }', 'b: { name: x }', ['it has no b.', 'it has no name of b; it should be x.']],
   [
     'spec: { template: { spec: { topologySpreadConstraints: { maxSkew: 2 } } } }',
     'spec: { template: { spec: { topologySpreadConstraints: { maxSkew: 1 } } } }',
-    [
-      'In it, maxSkew of topologySpreadConstraints is 2.',
-      'In it, maxSkew of topologySpreadConstraints is 2, not 1.',
-      'In it, spec.topologySpreadConstraints.maxSkew is 2, not 1.',
-    ],
+    ['In it, maxSkew of topologySpreadConstraints is 2.', 'In it, maxSkew of topologySpreadConstraints is 2, not 1.'],
   ],
   [
     'kind: Secret, data: { pin: MQ== }',
     'stringData: { pin: 2 }',
-    ['In it, the key pin has another value.', '=', 'In it, pin is 1, not 2.'],
+    ['In it, the key pin has another value.', '=', 'In it, the key pin is 1, not 2.'],
   ],
-  ['kind: Secret, data: {}', 'data: { pin: Mg== }', ['it has no key pin.', '=', 'it has no pin; it should be Mg==.']],
+  [
+    'kind: Secret, data: {}',
+    'data: { pin: Mg== }',
+    ['it has no key pin.', '=', 'it has no key pin; it should be Mg==.'],
+  ],
   ['kind: Secret, type: a', 'type: b', ['In it, type is a.', 'In it, type is a, not b.']],
   [
     inContainer('tty: false'),
@@ -222,11 +206,7 @@ test.each<[string, string, string[]]>([
   [
     'data: { soup: "pea\\n" }',
     'data: { soup: pea }',
-    [
-      'In it, the key soup is "pea\\n".',
-      'In it, the key soup is "pea\\n", not pea.',
-      'In it, data.soup is "pea\\n", not pea.',
-    ],
+    ['In it, the key soup is "pea\\n".', 'In it, the key soup is "pea\\n", not pea.'],
   ],
   [
     'metadata: { generation: 2 }',

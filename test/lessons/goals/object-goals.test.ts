@@ -80,18 +80,18 @@ describe('object', () => {
         '',
         'deployment/web asks for 2 pods.',
         'deployment/web asks for 2 pods, not 3.',
-        'In deployment/web, spec.replicas is 2, not 3.',
+        'In deployment/web, replicas is 2, not 3.',
       ],
     ],
     [
       'path: status.replicas, equals: <none>',
       [web('replicas: 1')],
-      ['', '=', '=', 'In deployment/web, status.replicas has 1, which the task does not allow.'],
+      ['', '=', '=', 'In deployment/web, replicas of status has 1, which the task does not allow.'],
     ],
     [
       'path: status.replicas, has: "7"',
       [web('replicas: 1')],
-      ['', '=', '=', 'In deployment/web, status.replicas is 1, without “7”.'],
+      ['', '=', '=', 'In deployment/web, replicas of status is 1, without “7”.'],
     ],
     ['path: status.replicas, equals: 2', [web('replicas: 1')], ['deployment/web has 1 pod, not 2.']],
     [
@@ -128,7 +128,7 @@ describe('object', () => {
     [
       'path: "status.conditions[type=Available].status", equals: "False"',
       [web('conditions: [{ type: Other, status: "False" }, { type: Available, status: "True" }]')],
-      ['', '=', '=', 'In deployment/web, status.conditions.Available.status is True, not False.'],
+      ['', '=', '=', 'In deployment/web, the condition Available is True, not False.'],
     ],
   ])('a Deployment with %s among %j', (fields, objects, texts) => {
     expect(lacksOf(`object: { target: deployment/web, ${fields} }`, { objects })).toEqual(texts);
@@ -137,7 +137,7 @@ describe('object', () => {
   test.each([
     ['phase: Pending', ['It is Pending.']],
     ['containerStatuses: [{ state: { waiting: { reason: ErrImagePull } } }]', ['Its status is ErrImagePull.']],
-    ['', ['', '=', '=', 'pod/a has no status.phase; it should be Running.']],
+    ['', ['', '=', '=', 'pod/a has no phase; it should be Running.']],
   ])('the phase of a pod with the status { %s }', (status, texts) => {
     const objects = [WAITING.replace('/a', '/b'), `pod/a status: { ${status} }`];
     expect(lacksOf('object: { target: pod/a, path: status.phase, equals: Running }', { objects })).toEqual(texts);
@@ -188,12 +188,7 @@ describe('like', () => {
     [
       'pod/a, has: { metadata: { labels: { app: db } } }',
       [WAITING],
-      [
-        '',
-        'In pod/a, the label app is web.',
-        'In pod/a, the label app is web, not db.',
-        'In pod/a, metadata.labels.app is web, not db.',
-      ],
+      ['', 'In pod/a, the label app is web.', 'In pod/a, the label app is web, not db.'],
     ],
   ])('%s among %j', (fields, objects, texts) => {
     expect(lacksOf(`like: { target: ${fields} }`, { objects })).toEqual(texts);
@@ -233,12 +228,12 @@ describe('objects', () => {
     [
       'count: 1, where: { data: { soup: leek } }',
       ['configmap/a data: { soup: pea }'],
-      ['', NOT_YET, '=', 'In configmap/a, data.soup is pea, not leek.'],
+      ['', NOT_YET, '=', 'In configmap/a, the key soup is pea, not leek.'],
     ],
     [
       'names: [b], where: { data: { soup: leek } }',
       ['configmap/a data: { soup: pea }', 'configmap/b data: { soup: fish }'],
-      ['', 'configmap/b is not among them.', '=', 'In configmap/b, data.soup is fish, not leek.'],
+      ['', 'configmap/b is not among them.', '=', 'In configmap/b, the key soup is fish, not leek.'],
     ],
     [
       'count: 0, where: { data: { soup: pea } }',

@@ -203,12 +203,12 @@ describe('the review of an exam', () => {
     [
       'like: { target: clusterrole/condor, has: { rules: [{ verbs: { $not: [{ $not: create }] } }] } }',
       undefined,
-      'rules.verbs has delete, which the task does not allow.',
+      'verbs of rules has delete, which the task does not allow.',
     ],
     [
       'like: { target: deployment/web, has: { spec: { template: { metadata: { labels: { tier: a } } } } } }',
       'kubectl label deployment web tier=a',
-      'sets metadata.labels.tier, but not spec.template.metadata.labels.tier.',
+      "sets the label tier, but not the pods' label tier.",
     ],
     [container('{ $any: [{ command: [a] }, { image: httpd }] }'), undefined, 'nginx:1.27, not httpd.'],
     [

@@ -1,6 +1,7 @@
 /** Explains where an object differs from a pattern: the field, the value that was found, and the value that was asked. */
 import { at, record, text } from '../../../sim/lib/fields.ts';
 import { isRecord } from '../../../sim/lib/is-record.ts';
+import { fieldName } from '../field-names.ts';
 import { excerpt, type Sentence, scalarText } from '../lack.ts';
 import { fieldIn } from '../mismatch-sentences.ts';
 import { compare, isLike, type Mismatch } from '../object-pattern.ts';
@@ -10,7 +11,6 @@ import type { Words } from '../words-en.ts';
 const VALUE_LENGTH = 90;
 /** For a sentence with a single value. */
 const LONG_VALUE_LENGTH = 160;
-const PATH_LENGTH = 45;
 /** So many maps have these fields that one elsewhere means nothing. */
 const COMMON_FIELDS = ['name', 'port', 'key', 'path', 'value', 'type', 'image', 'app', 'restartPolicy'];
 const GENERATED_FIELDS = ['status', 'managedFields', 'selector'];
@@ -19,17 +19,17 @@ const GENERATED_FIELDS = ['status', 'managedFields', 'selector'];
 export function explainMismatch(what: string, first: Mismatch): Sentence {
   const [mismatch = first] = [first, ...(first.alternatives ?? [])].sort((a, b) => distance(a) - distance(b));
   const { place, seen, wanted, item } = mismatch;
-  const { owner, start } = fieldIn(what, place);
-  const field = pathText(place.path.slice(start));
+  const { owner, name } = fieldIn(what, place);
   const isEntry = item === 'missing' && isRecord(wanted);
   const inOnlyEntry = isEntry && Array.isArray(seen) && seen.length === 1 && compare(seen[0], wanted, place);
   if (inOnlyEntry) return explainMismatch(what, inOnlyEntry);
-  if (field === 'metadata.generation') return (words) => words.changed(what);
+  if (place.path.join('.') === 'metadata.generation') return (words) => words.changed(what);
   if (place.path.at(-1) === 'kubernetes.io/config.source') return (words) => words.notStatic(what);
   if (/ontainers\.name$/.test(place.path.join('.'))) return otherContainers(what, mismatch);
   if (seen === undefined) return absentField(what, mismatch);
   return (words) => {
-    const [who, value, aim] = [owner(words), described(words, seen), described(words, wanted)];
+    const [who, field] = [owner(words), name(words)];
+    const [value, aim] = [described(words, seen), described(words, wanted)];
     if (item === 'extra')
       return (isScalar(seen) ? words.fieldAlsoHas : words.extraEntry)(
         who,
@@ -65,12 +65,16 @@ function otherContainers(what: string, { place: { path, holders }, wanted }: Mis
 
 function absentField(what: string, { place, wanted }: Mismatch): Sentence {
   const { path, holders } = place;
-  const { owner, start } = fieldIn(what, place);
-  const field = pathText(path.slice(start));
+  const { owner, name, start } = fieldIn(what, place);
   const other = misplaced(place, wanted);
   if (other) {
-    const shared = Math.max(0, path.findIndex((name, index) => name !== other[index]) - 1);
-    return (words) => words.fieldMisplaced(what, other.slice(shared).join('.'), path.slice(shared).join('.'));
+    const shared = Math.max(0, path.findIndex((key, index) => key !== other[index]) - 1);
+    return (words) => {
+      const [found, asked] = [fieldName(other)(words), fieldName(path)(words)];
+      // Two fields of the same name differ only in their places.
+      if (found !== asked) return words.fieldMisplaced(what, found, asked);
+      return words.fieldMisplaced(what, other.slice(shared).join(': '), path.slice(shared).join(': '));
+    };
   }
   // The innermost map that exists shows what was written instead: another key, or another kind of probe.
   const depth = holders.findLastIndex((holder) => holder !== undefined);
@@ -82,11 +86,16 @@ function absentField(what: string, { place, wanted }: Mismatch): Sentence {
   return (words) => {
     const aim = described(words, wanted, LONG_VALUE_LENGTH);
     if (hasFewKeys) {
-      const lacking = [pathText(path.slice(depth)), aim].filter(Boolean).join(': ');
-      return words.fieldHasOther(owner(words), pathText(path.slice(start, depth)), described(words, keys), lacking);
+      const lacking = [...path.slice(depth), aim].filter(Boolean).join(': ');
+      return words.fieldHasOther(
+        owner(words),
+        fieldName(path.slice(start, depth))(words),
+        described(words, keys),
+        lacking,
+      );
     }
     const isValue = aim === '' || isScalar(wanted) || at(wanted, '$any') !== undefined;
-    return (isValue ? words.fieldAbsent : words.fieldNeeds)(owner(words), field, aim);
+    return (isValue ? words.fieldAbsent : words.fieldNeeds)(owner(words), name(words), aim);
   };
 }
 
@@ -109,11 +118,6 @@ function offending(seen: unknown, forbidden: unknown): unknown {
   if (Array.isArray(seen) && Array.isArray(forbidden))
     return seen.filter((item) => forbidden.some((pattern) => isLike(item, pattern)));
   return isScalar(seen) ? seen : forbidden;
-}
-
-function pathText(path: readonly string[]): string {
-  const whole = path.join('.');
-  return whole.length > PATH_LENGTH && path.length > 2 ? pathText(path.slice(1)) : whole || 'spec';
 }
 
 /** A value or a pattern in plain words: `name: web, port: 80 or 8080`. */

@@ -51,7 +51,9 @@ const leastShellRows = { belowPicture: 2, alone: 7 };
 const leastWordsRows = 5;
 /** The words get an empty row below them only while the shell keeps this many. */
 const shellRowsAfterGap = 5;
-/** From this height on, they also get one above. */
+/** The rows below a goal's aim, for its finding. */
+export const findingRows = 2;
+/** From this height on, the words also get an empty row above them. */
 const airyFrom = 28;
 /** A shell of this many rows only scrolls. */
 const roomyShellRows = 15;

@@ -21,16 +21,11 @@ interface Piece {
   readonly commands: number;
   /** The piece ends with a colon or is a heading, so it belongs with the next piece. */
   readonly leadsOn?: boolean;
+  /** The type of the Markdown token that it begins, `task` for the task's paragraph, or `item` in a painted list. */
+  readonly begins?: string;
 }
 
-export type PartKind = 'heading' | 'item' | 'other' | 'paragraph' | 'task';
-
-/** By the type of a token. */
-const partKinds: Readonly<Record<string, PartKind>> = { heading: 'heading', list: 'item', paragraph: 'paragraph' };
-
 export interface PageRow extends Row {
-  /** Set on the first row of each part that a folded page shows whole or not at all. */
-  readonly begins?: PartKind;
   /** Set on the rows of a command. `index` counts the commands of the whole text. */
   readonly command?: { readonly index: number; readonly line: string; readonly isFirstRow: boolean } | undefined;
 }
@@ -53,12 +48,12 @@ export interface PageSize {
 export function paginate(markdown: string, size: PageSize, theme: Theme, task?: string): Page[] {
   const most = Math.max(1, size.rows);
   const pieces = piecesOf(markdown, size.width, most, theme, task);
-  const airy = pieces.map((piece) => (piece.likesGap ? { ...piece, hasGap: true } : piece));
-  const within = (parts: readonly Piece[], room: number) => [pageOf(parts)].find(({ rows }) => rows.length <= room);
-  const whole = within(airy, size.lastRows) ?? within(pieces, Math.max(0, size.lastRows + (size.borrowed ?? 0)));
-  if (whole) return [whole];
+  const airy = pageOf(pieces.map((piece) => (piece.likesGap ? { ...piece, hasGap: true } : piece)));
+  if (airy.rows.length <= size.lastRows) return [airy];
+  const whole = pageOf(pieces);
+  if (whole.rows.length <= Math.max(0, size.lastRows + (size.borrowed ?? 0))) return [whole];
   const lastRows = Math.min(size.lastRows, most);
-  const taskPiece = pieces.find(({ rows }) => rows[0]?.begins === 'task' && rows.length <= lastRows);
+  const taskPiece = pieces.find(({ begins, rows }) => begins === 'task' && rows.length <= lastRows);
   if (lastRows === most && !taskPiece) return packed(pieces, most).map(pageOf);
   const lastFrom = (start: number) => [
     ...pieces.slice(0, start).filter((each) => each === taskPiece),
@@ -72,7 +67,7 @@ export function paginate(markdown: string, size: PageSize, theme: Theme, task?: 
   if (isAfterColon) while (start < pieces.length && (pieces[start]?.commands ?? 0) > 0) start++;
   // Below a repeated task, a part of a block of code would seem to belong to that task.
   const isTaskRepeated = taskPiece !== undefined && pieces.indexOf(taskPiece) < start;
-  if (isTaskRepeated) while (start < pieces.length && pieces[start]?.rows[0]?.begins !== 'paragraph') start++;
+  if (isTaskRepeated) while (start < pieces.length && pieces[start]?.begins !== 'paragraph') start++;
   return [...packed(pieces.slice(0, start), most), lastFrom(start)].map(pageOf);
 }
 
@@ -99,11 +94,11 @@ export function paginateItems(
 ): Page[] {
   const room = items.flat().length <= most ? most : most - 1;
   const pieces = items.flatMap((rows, index) =>
-    cutTo({ rows, hasGap: false, commands: 0, leadsOn: index === 0 }, room),
+    cutTo({ rows, hasGap: false, commands: 0, leadsOn: index === 0, begins: 'item' }, room),
   );
-  const pages = packed(pieces, room).map(pageOf);
-  return pages.map((page, index) => {
-    const later = pages.slice(index + 1).flatMap(({ rows }) => rows.filter(({ begins }) => begins));
+  const pages = packed(pieces, room);
+  return pages.map(pageOf).map((page, index) => {
+    const later = pages.slice(index + 1).flatMap((each) => each.filter(({ begins }) => begins));
     return index === pages.length - 1 ? page : { ...page, rows: [...page.rows, moreRow(Math.max(1, later.length))] };
   });
 }
@@ -168,10 +163,10 @@ function piecesOf(markdown: string, width: number, most: number, theme: Theme, t
     const hasGap = token.type !== 'code' && token.type !== 'list' && !isAfterCode;
     const isTask = token.raw.trim() === safe(task);
     const bar = isTask ? `${theme.paint('accent', '┃')} ` : '';
-    const kind = isTask ? 'task' : (partKinds[token.type] ?? 'other');
     return piecesOfBlock(token, width - cells(bar), most, theme).map((piece, at) => ({
       ...piece,
-      rows: asPart(kind, piece.rows).map((row) => ({ ...row, text: bar + row.text })),
+      begins: isTask ? 'task' : token.type,
+      rows: piece.rows.map((row) => ({ ...row, text: bar + row.text })),
       hasGap: hasGap && at === 0,
       likesGap: token.type === 'code' && (isAfterCode || isStrip) && at === 0,
     }));
@@ -182,10 +177,6 @@ function piecesOf(markdown: string, width: number, most: number, theme: Theme, t
     count += piece.commands;
     return cutTo({ ...piece, rows }, most);
   });
-}
-
-export function asPart(begins: PartKind, rows: readonly PageRow[]): PageRow[] {
-  return rows.map((row, index) => (index === 0 ? { ...row, begins } : row));
 }
 
 function cutTo(piece: Piece, most: number): Piece[] {

@@ -5,11 +5,8 @@ import type { TutorState } from '../../tutor/app/statechart/state.ts';
 import { block, neutraliseLine, toWidth } from '../../words/line.ts';
 import { composeMarkdown } from '../../words/markdown-lines.ts';
 import type { Theme } from '../theme.ts';
-import { layoutOf, pageSizeIn, pictureRowsOf, type ScreenSize, textWidthOf } from './layout.ts';
+import { findingRows, layoutOf, pageSizeIn, pictureRowsOf, type ScreenSize, textWidthOf } from './layout.ts';
 import { paginate, spaced } from './pages.ts';
-
-/** A task with one goal has its aim, and the rows of its finding. */
-const goalRows = 3;
 
 export function previewLines(
   { step, text, title }: Preview,
@@ -29,7 +26,7 @@ export function previewLines(
 
 /** Places the text as the working screen will, if the question or the goal has its usual height. */
 function firstPage(markdown: string, step: PreviewedStep, size: ScreenSize, theme: Theme): string[] {
-  const taskRows = (step.options > 0 ? step.options + 1 : 0) + (step.isTask ? goalRows : 0);
+  const taskRows = (step.options > 0 ? step.options + 1 : 0) + (step.isTask ? 1 + findingRows : 0);
   const picture = pictureRowsOf(size);
   const pageSize = pageSizeIn(size, { pictureRows: picture, taskRows });
   const [page, ...later] = paginate(markdown, pageSize, theme);

@@ -8,7 +8,6 @@ import type { TerminalModel } from '../terminal-model.ts';
 import type { Theme } from '../theme.ts';
 import { isWide, pageSizeIn } from './layout.ts';
 import {
-  asPart,
   markdownRows,
   type Page,
   type PageSize,
@@ -140,10 +139,7 @@ function withChanges(
   { state, text, theme }: TerminalModel,
 ): StepPage[] {
   const open = { ...size, lastRows: size.rows };
-  const items = [
-    markdownRows(lead, size.width, theme),
-    ...changes.map((each) => changeRows(each, size.width, theme)),
-  ].map((rows) => asPart('other', rows));
+  const items = [markdownRows(lead, size.width, theme), ...changes.map((each) => changeRows(each, size.width, theme))];
   const pages = paginate(markdown, open, theme, task).filter(({ rows }) => rows.length > 0);
   const last = pages.at(-1);
   const together = [...(last ? [...last.rows, { text: '' }] : []), ...items.flat()];

@@ -14,7 +14,7 @@ import { composeMarkdown, inlineLines } from '../../words/markdown-lines.ts';
 import { button, type Row, rowsFrom, toHeight } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import type { Theme } from '../theme.ts';
-import { pageSizeIn, textWidthOf } from './layout.ts';
+import { findingRows, pageSizeIn, textWidthOf } from './layout.ts';
 import { markdownRows } from './pages.ts';
 import { expectsPicture, plannedPictureRows } from './picture-place.ts';
 
@@ -105,7 +105,7 @@ function goalRoomOf({ all, longest }: Record<'all' | 'longest', number>, model: 
   const { lesson, state, theme } = model;
   const fewest = Math.min(all, longest + 1);
   const aims = Math.min(all, Math.max(fewest, Math.floor(state.height * shareOfAims)));
-  const usual = { aims, finding: lesson?.ticket ? 3 : 2 };
+  const usual = { aims, finding: findingRows + (lesson?.ticket ? 1 : 0) };
   if (lesson?.ticket || !expectsPicture(model)) return usual;
   const { borrowed, rows, width } = pageSizeIn(state, { pictureRows: plannedPictureRows(model), taskRows: 0 });
   const markdown = markdownOf(model);

@@ -233,7 +233,7 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
     const opensTrace = lesson?.stepIndex !== before.lesson?.stepIndex && lesson?.show.includes('trace');
     this.#dispatch({ type: 'lesson.changed', lesson, pages, trace: opensTrace ? lastChange(this.cluster) : undefined });
     const isNewStep = isOtherStep(before.lesson, lesson);
-    this.announcer.announce(isNewStep);
+    this.announcer.announce(isNewStep || (before.lesson?.endPage === 'cause' && lesson?.endPage === 'ending'));
     if (isNewStep) this.coach?.watchers.stepOpened();
     this.coach?.watchers.goalsChecked();
     return true;

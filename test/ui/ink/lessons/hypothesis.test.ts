@@ -49,7 +49,7 @@ describe('a hypothesis', () => {
     const run = atTheQuestion();
     await type(run, 'kubectl get deployment web');
     run.answer('nodes');
-    expect(reads(run)).toMatch(/Does your answer fit this\?.*\nNAME +READY\nweb +0\/0$/);
+    expect(reads(run)).toMatch(/Does your answer fit the output\?.*\nNAME +READY\nweb +0\/0$/);
     expect(reads(run)).not.toContain('✓');
     run.answer('wanted');
     expect(reads(run)).toContain('✓');

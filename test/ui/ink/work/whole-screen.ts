@@ -68,7 +68,19 @@ function expectWholeText({ tutor, app }: OpenTutor): void {
   if (!lesson) return;
   const pages = reading.pages.map((_, page) => {
     tutor.send({ type: 'page.turned', page });
-    return lettersOf(markedPage(app.model()).map(({ text }) => text));
+    const [marked, written] = [markedPage(app.model()), openPage(app.model()).rows];
+    const { wait } = app.model().text.prompt;
+    // A `sleep` reads as a wait, and the rest of its row stays.
+    return lettersOf(
+      marked.map(({ text }, row) => {
+        if (!text.includes(wait)) return text;
+        const original = written[row]?.text ?? '';
+        expect(withoutSigns(letters(text))).toBe(
+          withoutSigns(letters(original)).replace(/;?sleep[\d.]+[smh]?;?/g, wait),
+        );
+        return original;
+      }),
+    );
   });
   // A comment that does not fit stands above its code.
   const { width: textWidth } = pageSizeOf(app.model(), !openPage(app.model()).isAlone);

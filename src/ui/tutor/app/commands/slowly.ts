@@ -2,7 +2,7 @@
 
 import { allNotes, notesAt, notesAtEnd, remarksAt } from '../../../pictures/slowly/notes.ts';
 import type { ReplayRequest, Slowly } from '../../../pictures/slowly/player.ts';
-import { markEntered } from '../../prompt/shell/scrollback.ts';
+import type { Note } from '../../prompt/shell/scrollback.ts';
 import type { ShellPane } from '../../prompt/shell/shell-pane.ts';
 import type { AppChannel } from '../views/view-model.ts';
 import type { ViewPort } from '../views/view-port.ts';
@@ -70,11 +70,8 @@ export class Replays {
     const shell = this.#shell();
     const { slowly } = tutor.cluster;
     const language = () => tutor.state.language;
-    // The sentences of a hop replace those of the hop before.
-    const tell = (notes: readonly string[]) => {
-      if (shell && notes.length > 0 && tutor.state.isSlowly) markEntered(shell.terminal.scrollback);
-      for (const markdown of notes) shell?.tell({ tone: 'info', markdown });
-    };
+    const tell = (notes: readonly string[]) =>
+      shell?.tell(...notes.map((markdown): Note => ({ tone: 'info', markdown })));
     if (!slowly || this.#medium.printsWholeReplays) {
       const whole = slowly?.find({ ...asked, language });
       if (whole || !asked.isOfStep) tell(allNotes(whole, language()));

@@ -115,7 +115,7 @@ export function lessonCommands(tutor: LessonChannel, parts: Parts) {
       };
       const goals = allGoals.map((goal) => `- ${withLack(goal)}`).join('\n');
       const markdown = goals === '' ? words.noGoal : `**${words.goals}:**\n${goals}`;
-      parts.reply({ tone: 'info', markdown });
+      parts.reply({ tone: 'info', markdown, continues: changeLog.length > 0 });
     },
   };
 }

@@ -1,7 +1,8 @@
-/** What a step says in every medium: its new terms and the signs of its goals. */
+/** What a step says in every medium: its new terms, its waits and the signs of its goals. */
 
 import { withoutCommands } from '../../../../lessons/texts/commands-in.ts';
 import { mentions, withoutCodeSpans } from '../../../../lessons/texts/terms.ts';
+import { splitLine } from '../../../../shell/laptop/prompt/shell.lazy.ts';
 import { glossaryWords } from '../../prompt/glossary-words.ts';
 import type { LessonModel } from './step.ts';
 import type { GoalView } from './view/task-view.ts';
@@ -16,6 +17,12 @@ export function termsToExplain({ lesson, policy, state }: LessonModel): string[]
   const isUnexplained = (term: string) =>
     mentions(withoutCodeSpans(prose), glossary.nameOf(term)) && !mentions(bold, glossary.nameOf(term));
   return policy.explainsTerms ? (lesson?.newTerms ?? []).filter(isUnexplained) : [];
+}
+
+/** @returns the `sleep`s of a step's command that Enter plays, which excludes those in a loop or in quotes */
+export function sleepsIn(command: string): string[] {
+  // Dividing a command loads the shell, which the first screen must not wait for.
+  return command.includes('sleep ') ? splitLine(command).filter((piece) => /^sleep [\d.]+[smh]?$/.test(piece)) : [];
 }
 
 /** Finds the first mention of a term as whole words, also in the plural and across lines. `end` is the index after it. */

@@ -1,4 +1,4 @@
-/** The tutor has one voice. Its notes are kept between the shell's lines, where scrolling finds them, but only the newest are shown, above the prompt. */
+/** The tutor has one voice. Its notes are kept between the shell's lines, where scrolling finds them, but only the newest remark is shown, above the prompt. */
 import type { Note, Scrollback } from './scrollback.ts';
 
 /** A longer table may have scrolled out of sight, and its important row is hard to find. */
@@ -6,17 +6,19 @@ const mostRowsInSight = 4;
 /** The media draw a note once, and know it by its identity. */
 const shortNotes = new WeakMap<Note, Note>();
 
-/**
- * What the tutor has said since the learner's last line, or since the step opened, is one message. A note replaces an earlier one with the same key.
- * @returns oldest first
- */
+/** @returns the parts of the last remark since the learner's last line, or since the step opened */
 export function remarksInSight({ commandAt, enteredAt, lines }: Scrollback): readonly Note[] {
   const notes = lines.slice(enteredAt).filter((line) => typeof line !== 'string');
-  const newest = notes.filter((note) => !note.key || note === notes.findLast(({ key }) => key === note.key));
+  const newest = notes.slice(
+    Math.max(
+      0,
+      notes.findLastIndex(({ continues }) => !continues),
+    ),
+  );
   return newest.map((note) => (note.isQuoting ? withoutRepetition(note, lines.slice(commandAt + 1)) : note));
 }
 
-/** A verdict does not quote a short table that stands directly above it. */
+/** A remark does not quote a short table that stands directly above it. */
 function withoutRepetition(note: Note, after: Scrollback['lines']): Note {
   const { output = [], ...said } = note;
   const printed = after.filter((line) => typeof line === 'string').filter((line) => line !== '');

@@ -14,6 +14,8 @@ export interface Note {
   readonly spoken?: string;
   /** Lines that are shown like the shell's own. */
   readonly output?: readonly string[];
+  /** It is a further part of the remark before it. Any other note replaces that remark. */
+  readonly continues?: boolean;
   /** Its output only quotes rows of what a command has printed. */
   readonly isQuoting?: boolean;
   /** It says all about the output before it, so that output need not stay in sight. */

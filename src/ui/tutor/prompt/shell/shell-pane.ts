@@ -242,10 +242,13 @@ export class ShellPane {
     this.#host.onChange();
   }
 
-  tell(note: Note): void {
-    addNote(this.terminal.scrollback, note);
-    this.#host.echo?.(note);
-    this.#host.onChange();
+  /** Several notes are the parts of one remark. */
+  tell(...notes: readonly Note[]): void {
+    for (const [index, note] of notes.entries()) {
+      addNote(this.terminal.scrollback, index === 0 ? note : { ...note, continues: true });
+      this.#host.echo?.(note);
+      this.#host.onChange();
+    }
   }
 
   takeBack(key: string): void {

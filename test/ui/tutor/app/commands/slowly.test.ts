@@ -18,7 +18,7 @@ function withPlayer(parts: Parts, player: object = {}, isAuto = false) {
         ...player,
       },
     },
-    shell: { tell: (note: { markdown: string }) => spy('tell')(note.markdown) },
+    shell: { tell: (...notes: { markdown: string }[]) => notes.map(({ markdown }) => spy('tell')(markdown)) },
     ...parts,
   }));
   const replays = new Replays(

@@ -10,19 +10,21 @@ import {
 } from '../../../../../src/ui/tutor/prompt/shell/scrollback.ts';
 
 test.each([
-  ['a b', 'a b'],
-  ['a output b', 'a b'],
+  ['a b', 'b'],
+  ['a output b', 'b'],
+  ['a b +c', 'b +c'],
+  ['a line +b +c', '+b +c'],
   ['a line', ''],
   ['a line output b', 'b'],
   ['a step b', 'b'],
-  ['a b a', 'b a'],
+  ['a +b c', 'c'],
 ])('after %s, the remark is "%s"', (events, expected) => {
   const scrollback = createScrollback();
   for (const event of events.split(' ')) {
     if (event === 'line') markEntered(scrollback);
     else if (event === 'step') markStep(scrollback);
     else if (event === 'output') print(scrollback, 'text\n');
-    else addNote(scrollback, { key: event, tone: 'info', markdown: event });
+    else addNote(scrollback, { tone: 'info', markdown: event, continues: event.startsWith('+') });
   }
   expect(
     remarksInSight(scrollback)

@@ -34,6 +34,7 @@ import { ShellPast } from '../../../prompt/coach/shell-past.ts';
 import type { Explanation, Situation } from '../../../prompt/coach/situation.ts';
 import { coachWords, corrections } from '../../../prompt/coach/words.ts';
 import { LAPTOP, wayTo } from '../../../prompt/shell/place.ts';
+import { remarksInSight } from '../../../prompt/shell/remarks.ts';
 import type { EndedLine, ShellPane } from '../../../prompt/shell/shell-pane.ts';
 import type { TextDocument } from '../../../prompt/text-editor/document.ts';
 import { knownLessons } from '../../course/known-lessons.ts';
@@ -42,6 +43,7 @@ import type { LessonEvent } from '../lesson.machine.ts';
 import type { LessonRun } from '../open/open-lesson.ts';
 import type { LessonModel } from '../step.ts';
 import { isUnanswered } from '../step.ts';
+import { obstaclesOf } from '../to-do.ts';
 import type { NoteHost } from './note-host.ts';
 import { wayOutOf } from './way-out.ts';
 
@@ -58,9 +60,6 @@ interface CoachedLine extends EndedLine {
 interface Memory {
   /** States that were seen before a question, and are explained after its answer. */
   waiting: readonly Explanation[];
-  /** The last line has had its remark. */
-  hasSpoken: boolean;
-  spokeAtUs: number;
   /** The states that the goals name now, and since when. */
   reasonsSinceUs: ReadonlyMap<string, number>;
   failuresInARow: number;
@@ -81,7 +80,7 @@ const longestLine = 400;
 const longestOutput = 8_000;
 /** A pod that was created this recently may still be starting. */
 const startUs = 15_000_000;
-/** A state that passes sooner is not worth a remark, and two remarks on one line are this far apart. */
+/** A state that passes sooner is not worth a remark. */
 const settleUs = 4_000_000;
 /** A shell in a container does not report the status of its commands. */
 const failure =
@@ -170,7 +169,6 @@ export class Coach implements Watcher<CoachedLine> {
     this.#isJudging = true;
     tutor.refresh();
     this.#isJudging = false;
-    memory.hasSpoken = false;
 
     if (/ created$/m.test(output)) memory.createdAtUs = cluster.clock().atUs;
     if (!isOffered) memory.deleted.push(...deletionsIn(output));
@@ -241,7 +239,7 @@ export class Coach implements Watcher<CoachedLine> {
     const named = statesInReason(details.join('\n'), state.language);
     const sinceUs = (id: string) => memory.reasonsSinceUs.get(id) ?? atUs;
     memory.reasonsSinceUs = new Map(named.map(({ id }) => [id, sinceUs(id)]));
-    if (memory.hasSpoken && Math.abs(atUs - memory.spokeAtUs) < settleUs) return;
+    if (hasRemarkInSight(shell, this.#tutor.model())) return;
     const candidates = [...memory.waiting, ...named.filter(({ id }) => atUs - sinceUs(id) >= settleUs)];
     // A state that finds no room now is explained when it appears again.
     if (!hasQuestionAhead) memory.waiting = [];
@@ -251,8 +249,6 @@ export class Coach implements Watcher<CoachedLine> {
   #memoryOf(shell: ShellPane, cluster: ClusterFacts): Memory {
     const memory = this.#memories.get(shell) ?? {
       waiting: [],
-      hasSpoken: false,
-      spokeAtUs: 0,
       reasonsSinceUs: new Map(),
       failuresInARow: 0,
       deleted: [],
@@ -275,20 +271,20 @@ export class Coach implements Watcher<CoachedLine> {
       key,
       tone: 'hint',
       mayCover: mayScroll,
+      // Advice on a line does not replace the warning about the file that it has emptied.
+      continues: remarksInSight(shell.terminal.scrollback).some(({ mayCover }) => mayCover),
       markdown: `**${coachWords[tutor.state.language].title}:** ${markdown}`,
     });
-    if (!mayScroll && this.#host.isOverflowing()) {
+    const isOneRow = cells(markdown.replaceAll('`', '')) <= tutor.state.width - 3;
+    if (!mayScroll && !isOneRow && this.#host.isOverflowing()) {
       shell.takeBack(key);
-      if (cells(markdown.replaceAll('`', '')) > tutor.state.width - 3) return false;
-      tutor.send({ type: 'message.shown', message: markdown });
+      return false;
     }
     memory.remarks = [...memory.remarks, markdown].slice(-mostRemarks);
-    memory.hasSpoken = true;
-    memory.spokeAtUs = tutor.cluster.clock().atUs;
     return true;
   }
 
-  /** Tells the first of the explanations that the learner has not had yet. */
+  /** Tells the first of the explanations that the learner has not had yet. Nobody has asked for it, so it replaces no remark. */
   #explain(shell: ShellPane, memory: Memory, candidates: readonly Explanation[]): void {
     const { lesson } = this.#tutor.state;
     const progress = this.#host.progress();
@@ -299,7 +295,8 @@ export class Coach implements Watcher<CoachedLine> {
       lesson?.text.includes(code(id)) || lesson?.readTexts?.some((text) => text.includes(`**${id}**`));
     const isDue = ({ id }: Explanation) => id === 'ssh' || id === 'etcdctl' || !(mayAnswer || isTaught(id));
     const first = candidates.filter(isNew).find(isDue);
-    if (!first || !this.#tell(shell, memory, first.markdown, false)) return;
+    if (!first || hasRemarkInSight(shell, this.#tutor.model()) || !this.#tell(shell, memory, first.markdown, false))
+      return;
     this.#explained.add(first.id);
     progress.keepExplained(first.id);
   }
@@ -345,6 +342,11 @@ export class Coach implements Watcher<CoachedLine> {
       ? { markdown: words.swallowed(code(line)), namesHintWord }
       : undefined;
   }
+}
+
+function hasRemarkInSight({ terminal }: ShellPane, model: CoachModel): boolean {
+  const obstacles = model.lesson ? obstaclesOf(model.lesson, model) : [];
+  return remarksInSight(terminal.scrollback).length + obstacles.length > 0;
 }
 
 /** An exercise asks the learner to look, so nothing may do that for them. */

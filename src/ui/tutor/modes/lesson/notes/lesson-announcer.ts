@@ -59,11 +59,12 @@ export class LessonAnnouncer {
       shell.takeBack(key);
       announced.delete(key);
     }
-    if (isNewStep) this.#explainUnderlining(shell);
     const news = notes.filter((note) => !announced.has(note.key) && announced.set(note.key, note));
-    for (const note of news) shell.tell(note);
+    shell.tell(...news);
     const ofMode = run.extension?.takeNotes?.(language) ?? [];
-    for (const note of ofMode) shell.tell(note);
+    // A project's report on a line grows while its trials run.
+    for (const note of ofMode) shell.tell({ ...note, continues: true });
+    if (isNewStep && news.length + ofMode.length === 0) this.#explainUnderlining(shell);
     const hasSpoken = news.length + ofMode.length > 0 && !isNewStep;
     // The picture is the reward for a task that has just been done.
     if (hasSpoken && lesson.kind === 'do' && lesson.isStepDone) longOutput.showPicture();

@@ -75,14 +75,19 @@ function verdictNote(verdict: VerdictView, language: Language): LessonNote {
   const marked = isRight ? `✓ ${words.right(chosen)}` : `✗ ${correction}`;
   const markdown = `${asked}${marked}`;
   const hasEvidence = seen !== '' && reply === undefined;
-  const said = hasEvidence ? withEvidence(markdown, `  \n${learning.inOutput} `, seen) : { markdown };
-  return { key, tone: isRight ? 'right' : 'wrong', ...said, ...('output' in said && { isQuoting: true }) };
+  const said = hasEvidence ? withEvidence(markdown, seen, language) : { markdown };
+  return { key, tone: isRight ? 'right' : 'wrong', ...said };
 }
 
-/** A line is quoted after `lead`. The row of a table stands below the note, with its header. */
-function withEvidence(markdown: string, lead: string, seen: string): Pick<Note, 'markdown' | 'output'> {
+/** A line is quoted in the note. The row of a table stands below the note, with its header. */
+function withEvidence(
+  markdown: string,
+  seen: string,
+  language: Language,
+): Pick<Note, 'isQuoting' | 'markdown' | 'output'> {
   const output = seen.split('\n');
-  return output.length > 1 ? { markdown, output } : { markdown: `${markdown}${lead}${quoted(seen)}` };
+  if (output.length > 1) return { markdown, output, isQuoting: true };
+  return { markdown: `${markdown}  \n${learningWords[language].inOutput} ${quoted(seen)}` };
 }
 
 function replyNotes(
@@ -99,6 +104,6 @@ function replyNotes(
   }
   if (seen === undefined) return [];
   const doubt = `${reply ? `${reply} ` : ''}${learning.doubt}`;
-  const said = seen === '' ? { markdown: learning.noWitness } : withEvidence(doubt, ' ', seen);
+  const said = seen === '' ? { markdown: learning.noWitness } : withEvidence(doubt, seen, language);
   return [{ key: `doubt ${textOf(chosen)} ${seen}`, tone: 'remark', ...said, isTakenBack: true }];
 }

@@ -9,7 +9,7 @@ const english = {
   suspect: 'What do you suspect?',
   expect: 'What do you expect?',
   inOutput: 'In the output:',
-  doubt: 'Does your answer fit this? If not, choose again:',
+  doubt: 'Does your answer fit the output? If not, choose again.',
   noWitness: 'Could be, but no output shows it yet. Look with a command, or go on.',
   verdict: {
     prediction: {
@@ -120,7 +120,7 @@ const spanish: LearningWords = {
   suspect: '¿De qué sospechas?',
   expect: '¿Qué esperas que pase?',
   inOutput: 'En la salida:',
-  doubt: 'Elige otra respuesta si la tuya no encaja con esto:',
+  doubt: 'Elige otra respuesta si la tuya no encaja con la salida.',
   noWitness: 'Puede ser, pero ninguna salida lo muestra aún. Mira con un comando, o sigue.',
   verdict: {
     prediction: {

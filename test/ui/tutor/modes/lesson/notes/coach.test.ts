@@ -6,6 +6,14 @@ import { Coach } from '../../../../../../src/ui/tutor/modes/lesson/notes/coach.t
 import { wayOutOf } from '../../../../../../src/ui/tutor/modes/lesson/notes/way-out.ts';
 import { correctionsEnglish as said } from '../../../../../../src/ui/tutor/prompt/coach/correction-words-en.ts';
 import { coachEnglish as words } from '../../../../../../src/ui/tutor/prompt/coach/words-en.ts';
+import { remarksInSight } from '../../../../../../src/ui/tutor/prompt/shell/remarks.ts';
+import {
+  addNote,
+  createScrollback,
+  markEntered,
+  type Note,
+  removeNote,
+} from '../../../../../../src/ui/tutor/prompt/shell/scrollback.ts';
 import type { EndedLine } from '../../../../../../src/ui/tutor/prompt/shell/shell-pane.ts';
 import { openDocument } from '../../../../../../src/ui/tutor/prompt/text-editor/document.ts';
 import { placeAt } from '../../../../../support/shell-place.ts';
@@ -25,6 +33,7 @@ type Line = Partial<EndedLine> & { line: string; prompt?: string; after?: string
 
 function open(lesson: object = {}, parts: Parts = {}) {
   const files: Record<string, string> = {};
+  const scrollback = createScrollback();
   const clock = { atUs: 100_000_000 };
   const commandsEqualTo = (line: string, commands: string[]) => commands.filter((each) => each === line);
   const { calls, tutor } = stubTutor((spy) => ({
@@ -32,9 +41,15 @@ function open(lesson: object = {}, parts: Parts = {}) {
     model: { allLessons: [] },
     cluster: { clock: () => clock, facts: { ...clusterWith(files), commandsEqualTo } },
     shell: {
-      terminal: { place: placeAt(home) },
-      tell: ({ markdown }: { markdown: string }) => spy(markdown.replace('**Tutor:** ', ''))(),
-      takeBack: () => spy('taken back')(),
+      terminal: { place: placeAt(home), scrollback },
+      tell(note: Note) {
+        addNote(scrollback, note);
+        spy(note.markdown.replace('**Tutor:** ', ''))();
+      },
+      takeBack(key: string) {
+        removeNote(scrollback, key);
+        spy('taken back')();
+      },
     },
     run: { autoplay: { commands: [] }, noteAdvice: spy('counts as a hint'), tryInCopy: async () => undefined },
     longOutput: { makeRoom: () => {} },
@@ -47,6 +62,7 @@ function open(lesson: object = {}, parts: Parts = {}) {
     return calls.splice(0);
   };
   const end = ({ prompt = home, after = home, writes, ...ended }: Line) => {
+    markEntered(scrollback);
     coach.watchers.commandBegan(ended.line);
     if (writes !== undefined) files['laptop /root/a.yaml'] = writes;
     tutor.shell!.terminal.place = placeAt(after);
@@ -230,7 +246,6 @@ test.each<[string, object, Line[], unknown[]]>([
 
 const under = (name: keyof typeof POLICIES) => ({ model: { policy: POLICIES[name], allLessons: [] } });
 const crowded = (width: number) => ({ view: { overflow: () => ({ above: 1 }) }, state: { width, lesson: fakeLesson } });
-const inLastRow = { type: 'message.shown', message: states.Pending };
 
 test.each<[string, Parts, Line[], unknown[]]>([
   ['an exam has no coach', under('exam'), [fails('sh a')], []],
@@ -244,18 +259,8 @@ test.each<[string, Parts, Line[], unknown[]]>([
     [],
   ],
   ['with room, it stays', { view: { overflow: () => ({ above: 0 }) } }, [prints('ls', pending)], [states.Pending]],
-  [
-    'without room, it moves to the last row',
-    crowded(74),
-    [prints('ls', pending)],
-    [states.Pending, 'taken back', inLastRow],
-  ],
-  [
-    'if that is too short, it comes again',
-    crowded(73),
-    Array(2).fill(prints('ls', pending)),
-    [states.Pending, 'taken back'],
-  ],
+  ['without room, it stays if it has one row', crowded(74), [prints('ls', pending)], [states.Pending]],
+  ['a longer one comes again', crowded(73), Array(2).fill(prints('ls', pending)), [states.Pending, 'taken back']],
   ['a remark on a mistake may scroll', crowded(80), [fails('sh a')], [failed]],
   ['a terminal says elsewhere what is open', crowded(80), [{ line: 'echo "', after: '> ' }], []],
   ['but answers a sentence', { view: { echo: () => {} } }, [{ line: "i don't know", after: '> ' }], [words.lost.task]],
@@ -278,7 +283,7 @@ test('the namespace in the message of a deletion is not explained later', async 
   expect(await change({ hasQuestionAhead: false })).toEqual([]);
 });
 
-test('a state that an open goal names is explained after 4 s, and 4 s after another remark', async () => {
+test('a state that an open goal names is explained after 4 s, and replaces no remark', async () => {
   const goals = [
     { state: 'open', detail: 'it is Pending' },
     { state: 'met', detail: 'OOMKilled' },
@@ -293,11 +298,19 @@ test('a state that an open goal names is explained after 4 s, and 4 s after anot
   await change({ goals });
   await change({}, 3);
   await run(fails('sh a'));
-  expect(await change({}, 3)).toEqual([]);
+  expect(await change({}, 60)).toEqual([]);
+  await run(list);
   tutor.shell!.terminal.isBusy = true;
   expect(await change({}, 1)).toEqual([]);
   tutor.shell!.terminal.isBusy = false;
   expect(await change({})).toEqual([states.Pending]);
+});
+
+test('advice follows the warning about an emptied file in the same remark', async () => {
+  const { run, tutor } = open();
+  await run(edit);
+  await run(fails('sh a > a.yaml', '', { writes: '' }));
+  expect(remarksInSight(tutor.shell!.terminal.scrollback)).toHaveLength(2);
 });
 
 const typo = fails('kubectl get podz', 'error');

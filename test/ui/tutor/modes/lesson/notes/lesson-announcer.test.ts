@@ -20,7 +20,7 @@ function announcing({ view = {}, project, explained = [], policy = POLICIES.less
   let lesson = fakeLesson;
   const shell = {
     terminal: { scrollback: createScrollback() },
-    tell: ({ key, tone }: { key?: string; tone: string }) => log.push(key ?? tone),
+    tell: (...notes: { key?: string; tone: string }[]) => log.push(...notes.map(({ key, tone }) => key ?? tone)),
     takeBack: (key: string) => log.push(`take back ${key}`),
   };
   const state = { language: 'en' };
@@ -90,7 +90,7 @@ test.each<[object[], object, boolean, string[]]>([
   expect(await announcing({ project }).after({ isSolved: true, ...lesson }, isNewStep)).toEqual(expected);
 });
 
-test('underlining is explained once, at a new step with a new term', async () => {
+test('underlining is explained once, at a new step with a new term and no other remark', async () => {
   const [view, lesson] = [{ underlinesTerms: true }, { text: 'A pod.', newTerms: ['pod'] }];
   const { after } = announcing({ view });
   expect([await after({}, true), await after(lesson), await after(lesson, true), await after(lesson, true)]).toEqual([
@@ -99,6 +99,7 @@ test('underlining is explained once, at a new step with a new term', async () =>
     ['info', 'keep underlinedTerms'],
     [],
   ]);
+  expect(await announcing({ view }).after({ ...lesson, hints: ['a'] }, true)).toEqual(['hint a']);
   for (const setting of [{}, { view, explained: ['underlinedTerms'] }])
     expect(await announcing(setting).after(lesson, true)).toEqual([]);
 });

@@ -36,8 +36,8 @@ test.each([
     `✓ ${hypothesis.right('Labels')}  \n${learning.inOutput} \`x\``,
   ],
   [asked({ chosen: 'a', seen: '' }), 'remark', learning.noWitness],
-  [asked({ chosen: 'a', seen: 'x' }), 'remark', `${learning.doubt} \`x\``],
-  [asked({ chosen: 'a', seen: 'x', reply: 'No.' }), 'remark', `No. ${learning.doubt} \`x\``],
+  [asked({ chosen: 'a', seen: 'x' }), 'remark', `${learning.doubt}  \n${learning.inOutput} \`x\``],
+  [asked({ chosen: 'a', seen: 'x', reply: 'No.' }), 'remark', `No. ${learning.doubt}  \n${learning.inOutput} \`x\``],
 ])('%j gives one note', (changes, tone, markdown) => {
   expect(notesAfter(changes)).toMatchObject([{ tone, markdown }]);
 });
