@@ -25,7 +25,7 @@ import { detectUnmarkedPaste, type PasteTarget } from './input/unmarked-paste.ts
 import type { TerminalModel } from './terminal-model.ts';
 import type { Theme } from './theme.ts';
 import { commandsByPage } from './work/step-text.ts';
-import { fullScroll, isAnswerLong, workLayout } from './work/work-layout.ts';
+import { isAnswerLong, workLayout } from './work/work-layout.ts';
 
 export interface TerminalApp {
   readonly tutor: Tutor;
@@ -63,9 +63,7 @@ export function createTerminalApp(options: TutorOptions, theme: Theme): Terminal
         copyInSight(tutor, model(), options.platform.canCopy ? (sequence) => device?.write(sequence) : undefined),
     },
     pages: (plain) => (plain.screen === 'talk' ? bigScreenPages : commandsByPage)({ ...plain, theme }),
-    // A remark may put the picture away, so it has the picture's rows too.
-    overflow: (plain) =>
-      plain.screen === 'talk' ? bigScreenOf({ ...plain, theme }).scroll : fullScroll({ ...plain, theme }),
+    overflow: (plain) => bigScreenOf({ ...plain, theme }).scroll,
     isAnswerLong: (plain) => isAnswerLong({ ...plain, theme }),
     isPictureAway: () => workLayout(model()).away !== undefined,
     hasPageOfChanges: true,

@@ -11,7 +11,8 @@ import { windowPane } from '../parts/window.ts';
 import type { TerminalModel } from '../terminal-model.ts';
 import { documentRows } from '../text-editor/draw-document.ts';
 import { editorPanes } from '../work/editor-panes.ts';
-import { workScroll } from '../work/work-layout.ts';
+import { scrollOf } from '../work/shell-place.ts';
+import { workLayout } from '../work/work-layout.ts';
 import { openTab } from '../xray/open-tab.ts';
 import { moveBy, windowOf } from '../xray/tab-lines.ts';
 
@@ -33,7 +34,7 @@ export function terminalMeasures(look: () => TerminalModel): Measures {
       shown(listScreenRows({ ...look(), state: { ...look().state, homeRow } }).map(({ index }) => index)),
     whyHeights: () => heightsOf(whyLines(look(), screenRoom(look().state).width)),
     traceHeights: (rows) => heightsOf(traceLines(rows, screenRoom(look().state).width, look())),
-    output: () => (look().policy.isScripted ? bigScreenOf(look()).scroll : workScroll(look())),
+    output: () => (look().policy.isScripted ? bigScreenOf(look()).scroll : scrollOf(look(), workLayout(look()).shell)),
     tabPositionAfter(distance) {
       const open = openTab(look());
       const { reading } = look().state.xray;

@@ -18,8 +18,6 @@ const menuRowsInSmallOutput = 6;
 const noScrollback = createScrollback();
 const lastOutput = memoizeLast<Output>();
 
-export type Scroll = Omit<Output, 'rows'> & { readonly height: number };
-
 /** @returns exactly `height` rows, the first of which is the rule */
 export function shellRows(model: TerminalModel, { height, width }: PaneSize): Row[] {
   const { below, cut, output, room } = contentOf(model, { height, width });
@@ -28,9 +26,9 @@ export function shellRows(model: TerminalModel, { height, width }: PaneSize): Ro
   return [rule, ...toHeight(output.rows, room), ...below].slice(0, height);
 }
 
-export function scrollOf(model: TerminalModel, size: PaneSize): Scroll {
-  const { cut, output } = contentOf(model, size);
-  return { ...output, above: output.above + cut, height: Math.max(0, size.height - 1) };
+/** @returns the rows below the rule, and the output's scroll position */
+export function scrollOf(model: TerminalModel, size: PaneSize): Record<'height' | 'offset', number> {
+  return { height: Math.max(0, size.height - 1), offset: contentOf(model, size).output.offset };
 }
 
 /** The remark or the menu of completions takes its rows from the output. `cut` counts those of its rows that do not fit. */

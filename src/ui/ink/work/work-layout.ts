@@ -11,7 +11,7 @@ import { dueTaskRows, wordsRows } from './lesson-words.ts';
 import { promptRows } from './output.ts';
 import { isWatched, picturePlaceOf } from './picture-place.ts';
 import { remarkRows } from './remark.ts';
-import { answerRowsOf, type Scroll, scrollOf } from './shell-place.ts';
+import { answerRowsOf } from './shell-place.ts';
 import { openPage } from './step-text.ts';
 
 interface WorkLayout extends Layout {
@@ -60,21 +60,11 @@ function layoutFor(model: TerminalModel, away?: Away): WorkLayout {
   return { ...layoutOf(state, needs, hasColumns), away };
 }
 
-/** Whether the answer to the learner's last line needs the picture's rows. */
+/** Whether the answer to the learner's last line needs the picture's rows. It is asked between two frames, so it cannot use a frame's layout. */
 export function isAnswerLong(model: TerminalModel): boolean {
   if (!isWorkScreen(model)) return false;
   const usual = layoutFor(model);
   return givingWayIn(usual) !== undefined && answerRowsOf(model, usual.shell.width) > usual.shell.height - 1;
-}
-
-/** @returns the rows of the shell's output, and its scroll position */
-export function workScroll(model: TerminalModel): Scroll {
-  return scrollOf(model, workLayout(model).shell);
-}
-
-/** The same with all the rows that the shell can get. */
-export function fullScroll(model: TerminalModel): Scroll {
-  return scrollOf(model, layoutFor(model, givingWayIn(layoutFor(model))).shell);
 }
 
 /** @returns the prompt, or the line in which the learner types a filter or a name */

@@ -64,7 +64,6 @@ export class Tutor implements Channel<ViewModel, TutorEvent> {
     shell: () => this.shell,
     run: () => this.run,
     longOutput: this.longOutput,
-    isOverflowing: () => Boolean(this.view.overflow?.(this.model()).above),
     progress: () => this.options.lessons,
   };
   readonly announcer: LessonAnnouncer;

@@ -40,7 +40,9 @@ test('Enter alone leads from the first step to the next lesson, and never past a
   };
   await expect.poll(goOn, { interval: 100, timeout: 120_000 }).toContain('Lesson complete');
   await app.sees(/After your change: \$ kubectl get deployment web\n.*NAME.*\n.*web +3\/3[\s\S]*Enter ▸ see what you/);
+  app.tutor.shell?.tell({ tone: 'info', markdown: 'A remark on the cause.' });
   await app.run('');
+  expect(app.screen()).not.toContain('▌');
   expect(app.screen()).toMatch(
     /You declare how many pods[\s\S]*●○{20} +1 of 21[\s\S]*Enter ▸ next lesson: Your first pod/,
   );

@@ -108,6 +108,18 @@ describe('the components', () => {
     await vi.waitFor(() => expect(rows()).toEqual(['Try:', '  ✓ ls', '  ▸ pwd', '    ls']));
   });
 
+  test.each([
+    ['sleep 12', false, '(wait)'],
+    ['sleep 5; ls', false, '(wait) ls'],
+    ['rm a; sleep 5; ls', false, 'rm a (wait) ls'],
+    ['for i in 1 2; do ls; sleep 5; done', false, 'for i in 1 2; do ls; sleep 5; done'],
+    ['sleep 12', undefined, 'sleep 12'],
+  ])('Words shows %s, where isWatching is %s, as %s', async (line, isWatching, shown) => {
+    const step = { text: `\`\`\`sh\n$ ${line}\n\`\`\``, commands: [line], goals: [] };
+    const app = await open({ ...step, ...(isWatching !== undefined && { isWatching }) });
+    expect(mount(<Words {...size(1)} />, app)()).toEqual([`  ▸ ${shown}`]);
+  });
+
   test('Picture draws the scene, and a small window says why it has none', async () => {
     const app = await open();
     expect(mount(<Picture {...size(8)} />, app)().join('\n')).toMatch(/menu[\s\S]*tea/);

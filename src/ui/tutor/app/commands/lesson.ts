@@ -34,10 +34,10 @@ export function workCommands(tutor: AppChannel, parts: WorkParts) {
 
   return {
     tell: (_how: string, markdown: string) => longOutput.reply({ tone: 'info', markdown }),
-    /** Replaces the note before it, so that asking again does not push the output away. */
+    /** Replaces the last such note, but leaves the hint that a button or a key has shown before it. */
     tellPause(_how: string, markdown: string) {
       shell()?.takeBack('pause');
-      shell()?.tell({ key: 'pause', tone: 'info', markdown });
+      shell()?.tell({ key: 'pause', tone: 'info', markdown, continues: true });
     },
     /** After a stage, the route may lead back to the lessons. */
     goOn: () => (tutor.model().following ? open(tutor.model().following) : nextStep()),

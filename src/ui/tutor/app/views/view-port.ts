@@ -11,7 +11,7 @@ import type { ViewModel } from './view-model.ts';
 export interface ViewPort {
   /** Splits the step or the exam's task into pages that fit. @returns for each page, how many commands stand on it and before it */
   pages(model: ViewModel): readonly number[];
-  /** @returns the height of the output's pane, and how many rows of the last command's output are above it unless it is scrolled */
+  /** For a talk in a terminal. @returns the height of the output's pane, and how many rows of the last command's output are above it unless it is scrolled */
   readonly overflow?: (model: ViewModel) => { readonly height: number; readonly above: number };
   /** Whether the answer to the learner's last line needs the picture's rows. Without it, the picture is never put away. */
   readonly isAnswerLong?: (model: ViewModel) => boolean;

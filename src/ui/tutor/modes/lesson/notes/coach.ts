@@ -5,7 +5,6 @@ import { HOME } from '../../../../../shell/laptop/home/real-files.ts';
 import { isAtShell, isOnMachine, laptopPlace } from '../../../../../shell/laptop/terminals/place.ts';
 import { baseName } from '../../../../../sim/lib/paths.ts';
 import type { ClusterFacts } from '../../../../cluster/cluster-facts.ts';
-import { cells } from '../../../../words/line.ts';
 import type { Channel } from '../../../core/channel.ts';
 import { readWord } from '../../../core/tutor-words.ts';
 import {
@@ -102,7 +101,6 @@ export class Coach implements Watcher<CoachedLine> {
   readonly #memories = new WeakMap<ShellPane, Memory>();
   /** Ids of the states that were explained since the start. */
   readonly #explained = new Set<string>();
-  #noteCount = 0;
   /** The editor opens this text at its faulty line. */
   #refusedFile: RefusedFile | undefined;
   /** A line has ended, and its own remark comes before any other. */
@@ -165,7 +163,7 @@ export class Coach implements Watcher<CoachedLine> {
     const isOpen = shell.terminal.place.kind === 'unfinished';
     const isAstray = (hasFailed || isOpen) && isOwn;
     if (index !== undefined && (isAstray || accident !== undefined)) tutor.send({ type: 'command.failed', index });
-    // Verdicts come first, and the room for a remark depends on them.
+    // Verdicts come first, and no explanation replaces them.
     this.#isJudging = true;
     tutor.refresh();
     this.#isJudging = false;
@@ -241,7 +239,7 @@ export class Coach implements Watcher<CoachedLine> {
     memory.reasonsSinceUs = new Map(named.map(({ id }) => [id, sinceUs(id)]));
     if (hasRemarkInSight(shell, this.#tutor.model())) return;
     const candidates = [...memory.waiting, ...named.filter(({ id }) => atUs - sinceUs(id) >= settleUs)];
-    // A state that finds no room now is explained when it appears again.
+    // Only one is explained now, and the others when they appear again.
     if (!hasQuestionAhead) memory.waiting = [];
     this.#explain(shell, memory, candidates);
   }
@@ -263,25 +261,16 @@ export class Coach implements Watcher<CoachedLine> {
     return memory;
   }
 
-  /** @param mayScroll  the output is only the complaint that the remark is about. @returns false if there is no room */
-  #tell(shell: ShellPane, memory: Memory, markdown: string, mayScroll: boolean): boolean {
-    const tutor = this.#tutor;
-    const key = `coach ${this.#noteCount++}`;
+  /** @param mayCover  the output is only the complaint that the remark is about */
+  #tell(shell: ShellPane, memory: Memory, markdown: string, mayCover: boolean): void {
     shell.tell({
-      key,
       tone: 'hint',
-      mayCover: mayScroll,
+      markdown: `**${coachWords[this.#tutor.state.language].title}:** ${markdown}`,
+      mayCover,
       // Advice on a line does not replace the warning about the file that it has emptied.
-      continues: remarksInSight(shell.terminal.scrollback).some(({ mayCover }) => mayCover),
-      markdown: `**${coachWords[tutor.state.language].title}:** ${markdown}`,
+      continues: remarksInSight(shell.terminal.scrollback).some((note) => note.mayCover),
     });
-    const isOneRow = cells(markdown.replaceAll('`', '')) <= tutor.state.width - 3;
-    if (!mayScroll && !isOneRow && this.#host.isOverflowing()) {
-      shell.takeBack(key);
-      return false;
-    }
     memory.remarks = [...memory.remarks, markdown].slice(-mostRemarks);
-    return true;
   }
 
   /** Tells the first of the explanations that the learner has not had yet. Nobody has asked for it, so it replaces no remark. */
@@ -295,8 +284,8 @@ export class Coach implements Watcher<CoachedLine> {
       lesson?.text.includes(code(id)) || lesson?.readTexts?.some((text) => text.includes(`**${id}**`));
     const isDue = ({ id }: Explanation) => id === 'ssh' || id === 'etcdctl' || !(mayAnswer || isTaught(id));
     const first = candidates.filter(isNew).find(isDue);
-    if (!first || hasRemarkInSight(shell, this.#tutor.model()) || !this.#tell(shell, memory, first.markdown, false))
-      return;
+    if (!first || hasRemarkInSight(shell, this.#tutor.model())) return;
+    this.#tell(shell, memory, first.markdown, false);
     this.#explained.add(first.id);
     progress.keepExplained(first.id);
   }

@@ -8,8 +8,6 @@ export interface NoteHost {
   /** Undefined in the sandbox. */
   readonly run: () => LessonRun | undefined;
   readonly longOutput: LongOutput;
-  /** Whether the beginning of the last command's output is out of sight. */
-  readonly isOverflowing: () => boolean;
   /** Gives the ids of what the learner has been told once and for all. */
   readonly progress: () => { explained(): readonly string[]; keepExplained(id: string): void };
 }

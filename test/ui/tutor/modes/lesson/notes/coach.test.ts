@@ -12,7 +12,6 @@ import {
   createScrollback,
   markEntered,
   type Note,
-  removeNote,
 } from '../../../../../../src/ui/tutor/prompt/shell/scrollback.ts';
 import type { EndedLine } from '../../../../../../src/ui/tutor/prompt/shell/shell-pane.ts';
 import { openDocument } from '../../../../../../src/ui/tutor/prompt/text-editor/document.ts';
@@ -45,10 +44,6 @@ function open(lesson: object = {}, parts: Parts = {}) {
       tell(note: Note) {
         addNote(scrollback, note);
         spy(note.markdown.replace('**Tutor:** ', ''))();
-      },
-      takeBack(key: string) {
-        removeNote(scrollback, key);
-        spy('taken back')();
       },
     },
     run: { autoplay: { commands: [] }, noteAdvice: spy('counts as a hint'), tryInCopy: async () => undefined },
@@ -245,7 +240,7 @@ test.each<[string, object, Line[], unknown[]]>([
 });
 
 const under = (name: keyof typeof POLICIES) => ({ model: { policy: POLICIES[name], allLessons: [] } });
-const crowded = (width: number) => ({ view: { overflow: () => ({ above: 1 }) }, state: { width, lesson: fakeLesson } });
+const crowded = { view: { overflow: () => ({ above: 1 }) } };
 
 test.each<[string, Parts, Line[], unknown[]]>([
   ['an exam has no coach', under('exam'), [fails('sh a')], []],
@@ -258,11 +253,8 @@ test.each<[string, Parts, Line[], unknown[]]>([
     [prints('ls', pending)],
     [],
   ],
-  ['with room, it stays', { view: { overflow: () => ({ above: 0 }) } }, [prints('ls', pending)], [states.Pending]],
-  ['without room, it stays if it has one row', crowded(74), [prints('ls', pending)], [states.Pending]],
-  ['a longer one comes again', crowded(73), Array(2).fill(prints('ls', pending)), [states.Pending, 'taken back']],
-  ['a remark on a mistake may scroll', crowded(80), [fails('sh a')], [failed]],
-  ['a terminal says elsewhere what is open', crowded(80), [{ line: 'echo "', after: '> ' }], []],
+  ['a state is explained below a long output too', crowded, [prints('ls', pending)], [states.Pending]],
+  ['a terminal says elsewhere what is open', crowded, [{ line: 'echo "', after: '> ' }], []],
   ['but answers a sentence', { view: { echo: () => {} } }, [{ line: "i don't know", after: '> ' }], [words.lost.task]],
 ])('%s', async (_, parts, lines, expected) => {
   const { run } = open({}, parts);

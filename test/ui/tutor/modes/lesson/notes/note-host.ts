@@ -6,6 +6,5 @@ export const noteHostOf = (tutor: Tutor): NoteHost => ({
   shell: () => tutor.shell,
   run: () => tutor.run,
   longOutput: tutor.longOutput,
-  isOverflowing: () => Boolean(tutor.view.overflow?.(tutor.model()).above),
   progress: () => Object.assign({ explained: () => [], keepExplained() {} }, tutor.options.lessons),
 });
