@@ -33,11 +33,11 @@ export function workCommands(tutor: AppChannel, parts: WorkParts) {
   const open = (next: { readonly id: string } | undefined) => (next ? tutor.begin(next.id) : workspaces.leave());
 
   return {
-    tell: (_how: string, markdown: string) => longOutput.reply({ tone: 'info', markdown }),
-    /** Replaces the last such note, but leaves the hint that a button or a key has shown before it. */
+    tell: (_how: string, markdown: string) => longOutput.reply({ tone: 'info', markdown, isNotice: true }),
+    /** Replaces the note before it, so that asking again does not push the output away. */
     tellPause(_how: string, markdown: string) {
       shell()?.takeBack('pause');
-      shell()?.tell({ key: 'pause', tone: 'info', markdown, continues: true });
+      shell()?.tell({ key: 'pause', tone: 'info', markdown, isNotice: true });
     },
     /** After a stage, the route may lead back to the lessons. */
     goOn: () => (tutor.model().following ? open(tutor.model().following) : nextStep()),

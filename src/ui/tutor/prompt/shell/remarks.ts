@@ -6,15 +6,11 @@ const mostRowsInSight = 4;
 /** The media draw a note once, and know it by its identity. */
 const shortNotes = new WeakMap<Note, Note>();
 
-/** @returns the parts of the last remark since the learner's last line, or since the step opened */
+/** @returns the notices and the last remark since the learner's last line, or since the step opened */
 export function remarksInSight({ commandAt, enteredAt, lines }: Scrollback): readonly Note[] {
   const notes = lines.slice(enteredAt).filter((line) => typeof line !== 'string');
-  const newest = notes.slice(
-    Math.max(
-      0,
-      notes.findLastIndex(({ continues }) => !continues),
-    ),
-  );
+  const start = notes.findLastIndex(({ continues, isNotice }) => !continues && !isNotice);
+  const newest = notes.filter(({ isNotice }, index) => isNotice || index >= start);
   return newest.map((note) => (note.isQuoting ? withoutRepetition(note, lines.slice(commandAt + 1)) : note));
 }
 

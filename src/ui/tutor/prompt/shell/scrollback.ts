@@ -16,6 +16,8 @@ export interface Note {
   readonly output?: readonly string[];
   /** It is a further part of the remark before it. Any other note replaces that remark. */
   readonly continues?: boolean;
+  /** It may report lost work or a failed save, so it stays until the learner's next line, and replaces no remark. */
+  readonly isNotice?: boolean;
   /** Its output only quotes rows of what a command has printed. */
   readonly isQuoting?: boolean;
   /** It says all about the output before it, so that output need not stay in sight. */

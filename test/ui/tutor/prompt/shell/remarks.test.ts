@@ -18,13 +18,22 @@ test.each([
   ['a line output b', 'b'],
   ['a step b', 'b'],
   ['a +b c', 'c'],
+  ['a !b', 'a !b'],
+  ['a !b c', '!b c'],
+  ['!a line', ''],
 ])('after %s, the remark is "%s"', (events, expected) => {
   const scrollback = createScrollback();
   for (const event of events.split(' ')) {
     if (event === 'line') markEntered(scrollback);
     else if (event === 'step') markStep(scrollback);
     else if (event === 'output') print(scrollback, 'text\n');
-    else addNote(scrollback, { tone: 'info', markdown: event, continues: event.startsWith('+') });
+    else
+      addNote(scrollback, {
+        tone: 'info',
+        markdown: event,
+        continues: event.startsWith('+'),
+        isNotice: event.startsWith('!'),
+      });
   }
   expect(
     remarksInSight(scrollback)
