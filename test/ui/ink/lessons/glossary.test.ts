@@ -42,7 +42,7 @@ test('leaving a filtered glossary returns to the screen below, and opens no less
 
 test('a new term is underlined, a click explains it, and only the first one comes with a remark', async () => {
   const app = await openStep(
-    { ...fakeLesson, text: 'Dos nodos, y otro nodo.', newTerms: ['node'] },
+    { ...fakeLesson, hints: [], text: 'Dos nodos, y otro nodo.', newTerms: ['node'] },
     { language: 'es' },
   );
   expect(app.frame().join('\n')).toContain('Dos \x1b[4mnodos\x1b[24m, y otro nodo.');
