@@ -3,7 +3,7 @@
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { mentionsOf } from '../../tutor/app/views/mentions.ts';
 import { dueCommand } from '../../tutor/modes/lesson/step.ts';
-import { findTerm, sleepsIn, termsToExplain } from '../../tutor/modes/lesson/step-markdown.ts';
+import { findTerm, hasWatchedSleep, termsToExplain } from '../../tutor/modes/lesson/step-markdown.ts';
 import { cells, splitAt, withoutColours } from '../../words/line.ts';
 import type { Row } from '../rows.ts';
 import type { TerminalModel } from '../terminal-model.ts';
@@ -37,10 +37,9 @@ function emphasised(row: PageRow, names: readonly string[], theme: Theme): PageR
 
 /** Nobody types a `sleep` that Enter plays as a watch, so it reads as a wait. The row gets no longer, so the pages break where they did. */
 function withWaits(row: PageRow, { lesson, text, theme }: TerminalModel): PageRow {
-  const sleeps = lesson?.isWatching === undefined ? [] : sleepsIn(row.command?.line ?? '');
-  if (sleeps.length === 0) return row;
+  if (lesson?.isWatching === undefined || !hasWatchedSleep(row.command?.line ?? '')) return row;
   const [, lead = '', code = ''] = /^( {2}[$ ] )(.*)$/.exec(withoutColours(row.text)) ?? [];
-  const parts = code.split(new RegExp(`(?:^|; )(?:${sleeps.join('|')})(?:; ?|$)`));
+  const parts = code.split(/(?:^|; )sleep [\d.]+[smh]?(?:; ?|$)/);
   if (parts.length === 1) return row;
   const painted = parts.map((part) => (part === '' ? '' : theme.paint('code', part)));
   return { ...row, text: lead + painted.join(` ${theme.paint('dim', text.prompt.wait)} `).trim() };

@@ -19,10 +19,10 @@ export function termsToExplain({ lesson, policy, state }: LessonModel): string[]
   return policy.explainsTerms ? (lesson?.newTerms ?? []).filter(isUnexplained) : [];
 }
 
-/** @returns the `sleep`s of a step's command that Enter plays, which excludes those in a loop or in quotes */
-export function sleepsIn(command: string): string[] {
+/** Whether Enter plays a `sleep` of a step's command. One in a loop or in quotes is typed with the rest. */
+export function hasWatchedSleep(command: string): boolean {
   // Dividing a command loads the shell, which the first screen must not wait for.
-  return command.includes('sleep ') ? splitLine(command).filter((piece) => /^sleep [\d.]+[smh]?$/.test(piece)) : [];
+  return command.includes('sleep ') && splitLine(command).some((piece) => /^sleep [\d.]+[smh]?$/.test(piece));
 }
 
 /** Finds the first mention of a term as whole words, also in the plural and across lines. `end` is the index after it. */

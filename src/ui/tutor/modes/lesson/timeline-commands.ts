@@ -7,7 +7,7 @@ import type { LessonRun } from './open/open-lesson.ts';
 import type { LessonModel } from './step.ts';
 import { learningWords } from './words/learning-words.ts';
 
-type Tutor = Pick<Channel<LessonModel>, 'load' | 'model' | 'say' | 'state'>;
+type Tutor = Pick<Channel<LessonModel>, 'load' | 'model' | 'refresh' | 'say' | 'state'>;
 
 /** Opens the next step, in the cluster that it speaks of. */
 export function goOnVerified(tutor: Tutor, run: LessonRun, shell: ShellPane | undefined, open: () => void): void {
@@ -21,7 +21,10 @@ export function goOnVerified(tutor: Tutor, run: LessonRun, shell: ShellPane | un
   shell?.interrupt();
   const opening = preparing.then((continuation) => {
     open();
-    if (continuation) sayWithCopies(tutor, continuation.after, continuation.copies);
+    if (!continuation) return;
+    // A step opens without the remarks of the one before, so it must be open before the notice comes.
+    tutor.refresh();
+    sayWithCopies(tutor, continuation.after, continuation.copies);
   });
   void tutor.load(opening, '');
 }
