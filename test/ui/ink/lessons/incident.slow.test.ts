@@ -136,6 +136,7 @@ test(
     app.close();
     app.resize(80, 24);
     await app.run('');
+    await waitUntil(app, () => Boolean(app.tutor.state.lesson?.goals[0]?.detail));
     await app.run('pista');
     await app.sees('La petición llega hasta seats');
     await app.run('kubectl label pod ledger-0 role=primary');
@@ -188,6 +189,7 @@ test('the scene does not call a request well if its page lacks the old data', VA
   onTestFinished(app.close);
   app.resize(120, 36);
   await app.sees('lacks the old entries');
+  await app.run('');
   await app.sees('wrong page');
   expect(app.screen()).not.toContain('200 OK');
 });
