@@ -5,7 +5,6 @@ import { HOME } from '../../../../../shell/laptop/home/real-files.ts';
 import { isAtShell, isOnMachine, laptopPlace } from '../../../../../shell/laptop/terminals/place.ts';
 import { baseName } from '../../../../../sim/lib/paths.ts';
 import type { ClusterFacts } from '../../../../cluster/cluster-facts.ts';
-import { cells } from '../../../../words/line.ts';
 import type { Channel } from '../../../core/channel.ts';
 import { readWord } from '../../../core/tutor-words.ts';
 import {
@@ -34,6 +33,7 @@ import { ShellPast } from '../../../prompt/coach/shell-past.ts';
 import type { Explanation, Situation } from '../../../prompt/coach/situation.ts';
 import { coachWords, corrections } from '../../../prompt/coach/words.ts';
 import { LAPTOP, wayTo } from '../../../prompt/shell/place.ts';
+import { remarksInSight } from '../../../prompt/shell/remarks.ts';
 import type { EndedLine, ShellPane } from '../../../prompt/shell/shell-pane.ts';
 import type { TextDocument } from '../../../prompt/text-editor/document.ts';
 import { knownLessons } from '../../course/known-lessons.ts';
@@ -42,6 +42,7 @@ import type { LessonEvent } from '../lesson.machine.ts';
 import type { LessonRun } from '../open/open-lesson.ts';
 import type { LessonModel } from '../step.ts';
 import { isUnanswered } from '../step.ts';
+import { obstaclesOf } from '../to-do.ts';
 import type { NoteHost } from './note-host.ts';
 import { wayOutOf } from './way-out.ts';
 
@@ -58,9 +59,6 @@ interface CoachedLine extends EndedLine {
 interface Memory {
   /** States that were seen before a question, and are explained after its answer. */
   waiting: readonly Explanation[];
-  /** The last line has had its remark. */
-  hasSpoken: boolean;
-  spokeAtUs: number;
   /** The states that the goals name now, and since when. */
   reasonsSinceUs: ReadonlyMap<string, number>;
   failuresInARow: number;
@@ -81,7 +79,7 @@ const longestLine = 400;
 const longestOutput = 8_000;
 /** A pod that was created this recently may still be starting. */
 const startUs = 15_000_000;
-/** A state that passes sooner is not worth a remark, and two remarks on one line are this far apart. */
+/** A state that passes sooner is not worth a remark. */
 const settleUs = 4_000_000;
 /** A shell in a container does not report the status of its commands. */
 const failure =
@@ -103,7 +101,6 @@ export class Coach implements Watcher<CoachedLine> {
   readonly #memories = new WeakMap<ShellPane, Memory>();
   /** Ids of the states that were explained since the start. */
   readonly #explained = new Set<string>();
-  #noteCount = 0;
   /** The editor opens this text at its faulty line. */
   #refusedFile: RefusedFile | undefined;
   /** A line has ended, and its own remark comes before any other. */
@@ -166,11 +163,10 @@ export class Coach implements Watcher<CoachedLine> {
     const isOpen = shell.terminal.place.kind === 'unfinished';
     const isAstray = (hasFailed || isOpen) && isOwn;
     if (index !== undefined && (isAstray || accident !== undefined)) tutor.send({ type: 'command.failed', index });
-    // Verdicts come first, and the room for a remark depends on them.
+    // Verdicts come first, and no explanation replaces them.
     this.#isJudging = true;
     tutor.refresh();
     this.#isJudging = false;
-    memory.hasSpoken = false;
 
     if (/ created$/m.test(output)) memory.createdAtUs = cluster.clock().atUs;
     if (!isOffered) memory.deleted.push(...deletionsIn(output));
@@ -241,9 +237,9 @@ export class Coach implements Watcher<CoachedLine> {
     const named = statesInReason(details.join('\n'), state.language);
     const sinceUs = (id: string) => memory.reasonsSinceUs.get(id) ?? atUs;
     memory.reasonsSinceUs = new Map(named.map(({ id }) => [id, sinceUs(id)]));
-    if (memory.hasSpoken && Math.abs(atUs - memory.spokeAtUs) < settleUs) return;
+    if (hasRemarkInSight(shell, this.#tutor.model())) return;
     const candidates = [...memory.waiting, ...named.filter(({ id }) => atUs - sinceUs(id) >= settleUs)];
-    // A state that finds no room now is explained when it appears again.
+    // Only one is explained now, and the others when they appear again.
     if (!hasQuestionAhead) memory.waiting = [];
     this.#explain(shell, memory, candidates);
   }
@@ -251,8 +247,6 @@ export class Coach implements Watcher<CoachedLine> {
   #memoryOf(shell: ShellPane, cluster: ClusterFacts): Memory {
     const memory = this.#memories.get(shell) ?? {
       waiting: [],
-      hasSpoken: false,
-      spokeAtUs: 0,
       reasonsSinceUs: new Map(),
       failuresInARow: 0,
       deleted: [],
@@ -267,28 +261,19 @@ export class Coach implements Watcher<CoachedLine> {
     return memory;
   }
 
-  /** @param mayScroll  the output is only the complaint that the remark is about. @returns false if there is no room */
-  #tell(shell: ShellPane, memory: Memory, markdown: string, mayScroll: boolean): boolean {
-    const tutor = this.#tutor;
-    const key = `coach ${this.#noteCount++}`;
+  /** @param mayCover  the output is only the complaint that the remark is about */
+  #tell(shell: ShellPane, memory: Memory, markdown: string, mayCover: boolean): void {
     shell.tell({
-      key,
       tone: 'hint',
-      mayCover: mayScroll,
-      markdown: `**${coachWords[tutor.state.language].title}:** ${markdown}`,
+      markdown: `**${coachWords[this.#tutor.state.language].title}:** ${markdown}`,
+      mayCover,
+      // Advice on a line does not replace the warning about the file that it has emptied.
+      continues: remarksInSight(shell.terminal.scrollback).some((note) => note.mayCover),
     });
-    if (!mayScroll && this.#host.isOverflowing()) {
-      shell.takeBack(key);
-      if (cells(markdown.replaceAll('`', '')) > tutor.state.width - 3) return false;
-      tutor.send({ type: 'message.shown', message: markdown });
-    }
     memory.remarks = [...memory.remarks, markdown].slice(-mostRemarks);
-    memory.hasSpoken = true;
-    memory.spokeAtUs = tutor.cluster.clock().atUs;
-    return true;
   }
 
-  /** Tells the first of the explanations that the learner has not had yet. */
+  /** Tells the first of the explanations that the learner has not had yet. Nobody has asked for it, so it replaces no remark. */
   #explain(shell: ShellPane, memory: Memory, candidates: readonly Explanation[]): void {
     const { lesson } = this.#tutor.state;
     const progress = this.#host.progress();
@@ -299,7 +284,8 @@ export class Coach implements Watcher<CoachedLine> {
       lesson?.text.includes(code(id)) || lesson?.readTexts?.some((text) => text.includes(`**${id}**`));
     const isDue = ({ id }: Explanation) => id === 'ssh' || id === 'etcdctl' || !(mayAnswer || isTaught(id));
     const first = candidates.filter(isNew).find(isDue);
-    if (!first || !this.#tell(shell, memory, first.markdown, false)) return;
+    if (!first || hasRemarkInSight(shell, this.#tutor.model())) return;
+    this.#tell(shell, memory, first.markdown, false);
     this.#explained.add(first.id);
     progress.keepExplained(first.id);
   }
@@ -345,6 +331,11 @@ export class Coach implements Watcher<CoachedLine> {
       ? { markdown: words.swallowed(code(line)), namesHintWord }
       : undefined;
   }
+}
+
+function hasRemarkInSight({ terminal }: ShellPane, model: CoachModel): boolean {
+  const obstacles = model.lesson ? obstaclesOf(model.lesson, model) : [];
+  return remarksInSight(terminal.scrollback).length + obstacles.length > 0;
 }
 
 /** An exercise asks the learner to look, so nothing may do that for them. */
