@@ -100,7 +100,7 @@ test('in the sandbox, a component can be inspected, and time paused, stepped and
   app.enters('kubectl get nodes,services -o name | xargs');
   await app.sees(/node\/node-3 service\/kubernetes *$/m, 15_000);
   app.enters('radiografía etcd');
-  await app.sees(/cp-1\/etcd +● leader[\s\S]*◆ cp-1 líder/);
+  await app.sees(/cp-1\/etcd +● leader[\s\S]*★ cp-1 líder/);
   app.enters('pausa');
   await app.sees('parado');
   app.enters('traza');

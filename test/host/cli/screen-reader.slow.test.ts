@@ -70,7 +70,7 @@ async function listen(lessonId?: string, language: Language = 'en', speed = 20, 
 }
 
 function expectClean(said: string): void {
-  expect(said).not.toMatch(/`|\*\*|(?<!\.)\.\.(?!\.)|[│─▌▸○◐◕□⊘✓✗◆]/);
+  expect(said).not.toMatch(/`|\*\*|(?<!\.)\.\.(?!\.)|[│─▌▸○◐◕□⊘✓✗◆★]/);
 }
 
 const countOf = (said: string, text: string) => said.split(text).length - 1;

@@ -1,6 +1,7 @@
 /** Draws the timeline with its marks, the selected moment and the events around it. */
 
 import type { DifferenceView, MarkKind, MarkView } from '../../cluster/time/history-view.ts';
+import { leaderSign } from '../../pictures/scene/signs.ts';
 import { type Span, shownSpan } from '../../tutor/app/commands/timeline.ts';
 import { formatTime } from '../../words/format-time.ts';
 import { clip, neutralise, neutraliseLine, toWidth } from '../../words/line.ts';
@@ -14,7 +15,7 @@ const signs: Readonly<Record<MarkKind, readonly [sign: string, style: Style]>> =
   node: ['■', 'info'],
   warning: ['▲', 'warn'],
   ended: ['↺', 'warn'],
-  leader: ['◆', 'info'],
+  leader: [leaderSign, 'info'],
   command: ['▸', 'accent'],
   healed: ['●', 'good'],
   fault: ['✗', 'bad'],

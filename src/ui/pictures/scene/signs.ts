@@ -15,6 +15,9 @@ export const podSigns: Readonly<Record<Lifecycle, string>> = {
   gone: '◌',
 };
 
+/** The copy of a component that leads the others. */
+export const leaderSign = '★';
+
 /** The sign at the end of a link on which requests end, or that no command has shown yet. */
 export function signOfLink({ health }: Link): string | undefined {
   return health === 'broken' || health === 'unknown' ? glyphs[health] : undefined;

@@ -51,7 +51,7 @@ test('a write goes through the leader to a majority', async () => {
     etcd · term 2        407 408 409 410 411 412 …415┃      3 connected, 2 needed
     ● cp-1 follower       ■   ■   ■   ■   ■   ■  ▪▪▪ ┃      ◂╮ copies the log
     ● cp-2 follower       ■   ■   ■   ■   ■   ■  ▪▪▪ ┃      ◂┤ copies the log
-    ◆ cp-3 leader         ■   ■   ■   ■   ■   ■  ▪▪▪ ┃      ─╯ sends its log
+    ★ cp-3 leader         ■   ■   ■   ■   ■   ■  ▪▪▪ ┃      ─╯ sends its log
     ■ 412 put k · committed, on 3 of 3
     "
   `);
@@ -80,7 +80,7 @@ test('the leader loses power, then a second member, and one returns', async () =
     2 of 3 is a majority: etcd takes writes, with no member to spare. [cp-1 → cp-2: heartbeat]
 
     etcd · term 3        409 410 411 412  ⋯  414 …417┃      2 connected, 2 needed
-    ◆ cp-1 leader         ■   ■   ■   ■   ▪   ■  ▪▪▪ ┃      ─╮ sends its log
+    ★ cp-1 leader         ■   ■   ■   ■   ▪   ■  ▪▪▪ ┃      ─╮ sends its log
     ● cp-2 follower       ■   ■   ■   ■   ▪   ■  ▪▪▪ ┃      ◂┤ copies the log
     ✗ cp-3 no power       ■   ■   ■   ■   ▪   ·  ··· ┃      ✗╯ 4 entries behind
     ■ 412 put configmaps/default/hello · committed, on 3 of 3
@@ -171,7 +171,7 @@ test('the entry of a leader behind a firewall is replaced', VARIATION, async () 
   expect(`\n${drawn(picture())}\n`).toMatchInlineSnapshot(`
     "
     etcd · term 3        407 408 409 410 411 412 …419┃      2 connected, 2 needed
-    ◆ cp-1 leader         ■   ■   ■   ■   ■   ■  ▪▪▪ ┃      ─╮ sends its log
+    ★ cp-1 leader         ■   ■   ■   ■   ■   ■  ▪▪▪ ┃      ─╮ sends its log
     ● cp-2 follower       ■   ■   ■   ■   ■   ■  ▪▪▪ ┃      ◂┤ copies the log
     ◐ cp-3 pre-candidate  ■   ■   ■   ■   ■   ✗  ✗·· ┃      ✗╯ cut off
     ✗ 412 put año · never committed

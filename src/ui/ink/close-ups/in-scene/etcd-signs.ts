@@ -1,5 +1,7 @@
 /** The signs and styles that all of etcd's drawings in a terminal share. */
+
 import type { Caption, EntryState, Member, Wire } from '../../../pictures/close-ups/etcd/data.ts';
+import { leaderSign } from '../../../pictures/scene/signs.ts';
 import { glyphs } from '../../../words/health.ts';
 import { cells, neutraliseLine, splitAt } from '../../../words/line.ts';
 import { healthStyle, type Style } from '../../theme.ts';
@@ -26,7 +28,7 @@ export function styleOf({ isLeader, health }: Member): Style {
 }
 
 export function titleOf({ isLeader, health, name }: Member): string {
-  return `${isLeader ? '◆' : glyphs[health]} ${shortened(name, longestName)}`;
+  return `${isLeader ? leaderSign : glyphs[health]} ${shortened(name, longestName)}`;
 }
 
 export function markOf(state: EntryState, isRun = false): readonly [string, Style] {

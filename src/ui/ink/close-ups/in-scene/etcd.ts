@@ -2,7 +2,7 @@
  * Draws each member of etcd with the end of its log. The entries to the left of the bar are committed. A larger room gets a ring of cards.
  * ```
  * etcd · term 3    411 …430┃431  2 connected, 2 needed
- * ◆ cp-1 leader     ■  ▪▪▪ ┃ □   ─╮ sends its log
+ * ★ cp-1 leader     ■  ▪▪▪ ┃ □   ─╮ sends its log
  * ● cp-2 follower   ■  ▪▪▪ ┃ ·   ◂┤ copies the log
  * ✗ cp-3 down       ■  ▪▪· ┃ ·   ✗╯ 12 entries behind
  * □ 431 put configmaps/default/hello · on 1 of 3, needs 2

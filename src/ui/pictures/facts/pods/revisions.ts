@@ -15,7 +15,7 @@ import { deletionsWithin } from './deleted.ts';
 import { podWords } from './words.ts';
 
 /** The first is the sign of any answer, so that the past stays as it is when a second version comes. */
-export const versionSigns: readonly string[] = [STRIP_SIGNS.ok, '◆', '★', '▼'];
+export const versionSigns: readonly string[] = [STRIP_SIGNS.ok, '◆', '◢', '▼'];
 /** The visitor's strip may have answers of a pod for this long after its end. */
 const answerSeconds = 45;
 /** Only so many workloads and Services of a namespace are compared, so that the cost does not grow with the cluster. */

@@ -11,6 +11,7 @@ import {
   type Thing,
 } from '../../facts/thing.ts';
 import type { ByNodeScene } from '../cluster-scene.ts';
+import { leaderSign } from '../signs.ts';
 
 /** The four components, each before its copies. */
 export function componentsOf({ apiServer, controllers, etcd, scheduler }: ControlPlane): Thing[] {
@@ -31,7 +32,7 @@ export function signOfThing({ health, isMissing }: Thing): string {
 }
 
 export function signOfCopy(copy: Copy): string {
-  return copy.isLeader && copy.health === 'good' ? '◆' : signOfThing(copy);
+  return copy.isLeader && copy.health === 'good' ? leaderSign : signOfThing(copy);
 }
 
 /** @returns the longest first */

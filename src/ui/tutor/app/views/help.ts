@@ -1,7 +1,7 @@
 /** The short help, with what matters on the open screen, and the full help, with every word, key and sign. */
 
 import { STRIP_SIGNS } from '../../../../lessons/texts/strip-block.ts';
-import { podSigns } from '../../../pictures/scene/signs.ts';
+import { leaderSign, podSigns } from '../../../pictures/scene/signs.ts';
 import { glyphs, type Health } from '../../../words/health.ts';
 import { type KnownWord, words, wordsOf } from '../../core/tutor-words.ts';
 import { standingSigns } from '../../modes/course/lesson-summary.ts';
@@ -36,9 +36,9 @@ const legend: readonly (readonly [sign: string, meaning: keyof Text['help']['sig
   [glyphs.broken, 'broken', 'broken'],
   [glyphs.unknown, 'unknown', 'unknown'],
   [glyphs.unrevealed, 'unrevealed', 'unrevealed'],
-  ['◆', 'leader', 'good'],
+  [leaderSign, 'leader', 'good'],
   [STRIP_SIGNS.ok, 'answered', 'good'],
-  ['◆ ★ ▼', 'revision', 'unrevealed'],
+  ['◆ ◢ ▼', 'revision', 'unrevealed'],
   ['─▸', 'wire', 'unrevealed'],
   ['╌▸', 'staleWire', 'warning'],
   ['[…]', 'control', 'unrevealed'],

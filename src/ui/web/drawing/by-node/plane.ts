@@ -11,6 +11,7 @@ import {
 import { componentsOf } from '../../../pictures/scene/by-node/signs.ts';
 import { byNodeWords } from '../../../pictures/scene/by-node/words.ts';
 import type { ByNodeScene } from '../../../pictures/scene/cluster-scene.ts';
+import { leaderSign } from '../../../pictures/scene/signs.ts';
 import { glyphs } from '../../../words/health.ts';
 import { stateWords } from '../../frame/drawing.ts';
 import { outlineOf } from '../shapes/context.ts';
@@ -154,7 +155,8 @@ function backlogPiece(context: NodeContext, { key }: Component, pods: Pods | und
 /** The leader has a diamond. */
 function copyPiece(context: NodeContext, copy: Copy): Piece {
   const { health, isLeader, isMissing } = copy;
-  const sign = isMissing || health === 'unrevealed' ? '' : health !== 'good' ? glyphs[health] : isLeader ? '◆' : '';
+  const sign =
+    isMissing || health === 'unrevealed' ? '' : health !== 'good' ? glyphs[health] : isLeader ? leaderSign : '';
   const size = context.isTight ? 20 : 26;
   const face = within(text(sign, 'title', { looks: 'face' }), { width: size, height: size });
   return enclosed(face, outlineOf(context, copy, 'capsule', 'copy', `${copy.key.split('/')[1]} ${copy.name}`));

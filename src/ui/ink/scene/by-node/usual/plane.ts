@@ -79,7 +79,7 @@ export function troubleOf(component: Component, brush: NodeBrush): string {
   return !isNoted && (isTrouble(component) || component.isMissing) ? component.word : '';
 }
 
-/** Each of several copies is a sign, and the leader's is `◆`. */
+/** Each of several copies is a sign, and the leader's is `★`. */
 function copiesOf({ copies }: Component, gap = span('')): Phrase {
   const signs = copies.map((copy) => [opening(copy.id, span(signOfCopy(copy), stateStyles[copy.health]))]);
   return copies.length > 1 ? separated(signs, gap) : [];

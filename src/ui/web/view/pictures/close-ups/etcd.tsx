@@ -14,6 +14,7 @@ import type {
   Revisions,
   Wire,
 } from '../../../../pictures/close-ups/etcd/data.ts';
+import { leaderSign } from '../../../../pictures/scene/signs.ts';
 import { ControlsAt } from '../picture-controls.tsx';
 import { Sign, signs, variables } from './shapes.tsx';
 
@@ -193,7 +194,7 @@ function Dial({ member: { health, isLeader, timer }, heartbeat }: Pick<CardProps
         <path d="M20 11v9l6 4" />
       ) : (
         <text x={20} y={26}>
-          {isLeader ? '◆' : signs[health]}
+          {isLeader ? leaderSign : signs[health]}
         </text>
       )}
     </svg>
