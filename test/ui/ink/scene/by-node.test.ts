@@ -32,7 +32,7 @@ test('a first lesson has each pod with its container, and the control plane as o
     "
     ╭ node-1 ───────────────╮ ╭ node-2 ───────────────╮ ╭ node-3 ───────────────╮
     │ ● …j424v  10.244.1.2  │ │ ● …5zsm4  10.244.1.2  │ │ ● …b45cp  10.244.1.2  │
-    │   [nginx] nginx:1.27  │ │   [nginx] nginx:1.27  │ │   [nginx] nginx:1.27  │
+    │   ‹nginx› nginx:1.27  │ │   ‹nginx› nginx:1.27  │ │   ‹nginx› nginx:1.27  │
     ╰───────────┬───────────╯ ╰───────────┬───────────╯ ╰───────────┬───────────╯
                 ╰─────────────────────────┼─────────────────────────╯
     you ── kubectl ────────▸ ( control plane, on cp-1 )"
@@ -123,8 +123,8 @@ test('each copy has a sign, and the word of a component stands below it', () => 
     copies: three.etcd.copies.map((copy, index) => (index > 0 ? { ...copy, ...broken('down') } : copy)),
   };
   const scene = machines({ plane: { ...three, etcd } });
-  expect(drawn(scene, 6)).toMatch(/scheduler ◆●● .*✗ etcd ◆✗✗ \)\n {55,}✗ no majority/);
-  expect(drawn(scene, 6, 64)).toMatch(/✗ etcd ◆✗✗\n {45,}✗ no majority/);
+  expect(drawn(scene, 6)).toMatch(/scheduler ★●● .*✗ etcd ★✗✗ \)\n {55,}✗ no majority/);
+  expect(drawn(scene, 6, 64)).toMatch(/✗ etcd ★✗✗\n {45,}✗ no majority/);
 });
 
 test('a fault of the network is on its link, and parts that fail alike share a note', () => {

@@ -40,7 +40,7 @@ function cornersOf({ x, y, width, height }: Area): Point[] {
 
 export function labelOf(way: PodWay, part: Part): string {
   if (part.isMissing) return `${glyphs.broken} ${part.name}`;
-  return [part.name, ...shownContainers(way, part).map((name) => `[${name}]`)].join(' ');
+  return [part.name, ...shownContainers(way, part).map((name) => `‹${name}›`)].join(' ');
 }
 
 export function styleOf({ acting, fault }: PodWay, { at, isMissing }: Part): Style | undefined {

@@ -155,7 +155,7 @@ export function wireSides(sheet: Sheet, tier: Tier, core: Area, pen: Pen): void 
   }
 }
 
-/** `web ◂─ [ ConfigMap today ]  ─▸ ( PVC orders ) ─▸ [ PV disk ]`. A thing has a detail of the subject where that costs no row. */
+/** `web ◂─ │ ConfigMap today │  ─▸ ( PVC orders ) ─▸ │ PV disk │`. A thing has a detail of the subject where that costs no row. */
 export function sidesBelow(tier: Tier, pen: Pen, width: number): Block {
   const chains = [...tier.sources.map((source) => [source]), ...tier.chains];
   const [user] = [...tier.owners, ...tier.pods.listed];

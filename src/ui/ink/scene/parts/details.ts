@@ -83,7 +83,7 @@ function formsOf(detail: Detail, brush: Brush, widest: number): Phrase[] {
   const state = health === 'off' ? 'dim' : health && hasTrouble(detail) ? stateStyles[health] : undefined;
   if (isPicked(detail, brush.scene)) return [[span(name + joint + value, 'bold', 'accent')]];
   const bare = [span(name, state)];
-  const named = kind === 'container' ? [span('[', 'border'), ...bare, span(']', 'border')] : bare;
+  const named = kind === 'container' ? [span('‹', 'border'), ...bare, span('›', 'border')] : bare;
   if (kind === 'resource') {
     const isLong = usedShare !== undefined && widest >= wideRow;
     const gauge = share === undefined ? [] : gaugeOf(share, detail, isLong ? longGaugeWidth : gaugeWidth);

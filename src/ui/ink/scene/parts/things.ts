@@ -59,9 +59,9 @@ export function headingOf(thing: Thing, brush: Brush, form: ThingForm = {}, isFr
   return separated([titleOf(thing, brush, form, isFramed), statusOf(thing, brush, form)], hasSign ? space : dot);
 }
 
-/** `( Service menu )`, `[ ConfigMap today ]`, or `┆ Secret key ┆` if it is missing. */
+/** `( Service menu )`, `│ ConfigMap today │`, or `┆ Secret key ┆` if it is missing. Square brackets are a control's. */
 export function pillOf(thing: Thing, brush: Brush, form: ThingForm = {}): Phrase {
-  const [left = '', right = ''] = thing.isMissing ? '┆┆' : isRound(thing) ? '()' : '[]';
+  const [left = '', right = ''] = thing.isMissing ? '┆┆' : isRound(thing) ? '()' : '││';
   const { style } = edgeOf(thing, brush.scene);
   return separated([[span(left, style)], headingOf(thing, brush, form), [span(right, style)]]);
 }

@@ -128,7 +128,7 @@ function shelfOf(brush: NodeBrush, { hasWay }: FootRoom, width: number, height: 
   return [...rows, asManyAsFit([...own, ...passing], width)].filter((row) => !isEmpty(row));
 }
 
-/** An object, and after it as many of its details as fit. It has no square brackets, because those are a control's. */
+/** An object, and after it as many of its details as fit. */
 function inRow(thing: Thing, brush: NodeBrush, width: number, isBrief = false): Phrase {
   const named = thing.isMissing || isRound(thing) ? pillOf : headingOf;
   const [head, details] = [named(thing, brush, { isBrief, hasKind: true }), detailRows(thing, brush)];
