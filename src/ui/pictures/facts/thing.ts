@@ -109,13 +109,13 @@ export interface Detail {
 
 /** A version of a workload's pods. Every medium calls it by `image || name` on its box, by `name` elsewhere, and by `sign` in one cell. */
 export interface Revision {
-  /** The tag of its image, such as `2.0`. If tags do not tell the versions apart: `revision 2`, or the name of its workload among several behind one Service. */
+  /** The tag of its image, such as `2.0`. If an older version has that tag: `version 2`, or the name of its workload among several behind one Service. No rollback changes it. */
   readonly name: string;
   /** `menu:2.0` if `name` is its tag; otherwise empty. */
   readonly image: string;
   /** `■` for the first version and `◆` for the second. It stays the same when the version is alone, and after a rollback. */
   readonly sign: string;
-  /** 0…3, the same for the same sign; undefined while it is the only version with pods or recent answers. */
+  /** 0…3, the same for the same sign; undefined while it is the only version with pods or recent answers. An answer in a strip keeps its hue. */
   readonly hue: number | undefined;
 }
 

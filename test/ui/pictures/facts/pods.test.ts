@@ -53,8 +53,8 @@ test('a rollout has two ReplicaSets with a hue each, and a rollback brings the f
   world.advance(300_000);
   expect(boxesOf(await owner('deployment/web'))).toEqual(['1.27 2/2 ready ready', '1.28 0 → 1 starting']);
   expect(boxesOf(await owner('deployment/web', true))).toEqual([
-    'revision 1 2/2 ready ready',
-    'revision 2 0 → 1 starting',
+    'version 1 2/2 ready ready',
+    'version 2 0 → 1 starting',
   ]);
   expect(await hues()).toEqual([0, 1]);
   await type('kubectl rollout status deployment/web', 'sleep 3');
@@ -67,6 +67,18 @@ test('a rollout has two ReplicaSets with a hue each, and a rollback brings the f
   expect((await owner('deployment/web')).owners[0]?.revision).toEqual(older);
   await run('sleep 60');
   expect(await hues()).toEqual([undefined]);
+});
+
+test('a version keeps its name through a restart and a rollback', async () => {
+  const { owner, run, type } = await open();
+  const names = async () => (await owner('deployment/web')).owners.map(({ revision }) => revision?.name);
+  await run('kubectl create deployment web --image=nginx:1.27');
+  await type('kubectl rollout restart deployment/web', 'sleep 0.3');
+  expect(await names()).toEqual(['1.27', 'version 2']);
+  await run('sleep 60');
+  expect(await names()).toEqual(['version 2']);
+  await type('kubectl rollout undo deployment/web', 'sleep 0.3');
+  expect(await names()).toEqual(['1.27', 'version 2']);
 });
 
 test('StatefulSets and DaemonSets have revisions, and so have the workloads behind one Service', async () => {
@@ -94,7 +106,7 @@ test('StatefulSets and DaemonSets have revisions, and so have the workloads behi
   await run('kubectl set selector service old app=web');
   expect((await pod('deployment/new')).revision).toEqual(newer);
   expect((await pod('deployment/new', true)).revision).toEqual({
-    name: 'revision 1',
+    name: 'version 1',
     image: '',
     sign: '■',
     hue: undefined,

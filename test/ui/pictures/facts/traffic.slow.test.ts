@@ -409,7 +409,7 @@ describe('the past of a strip', () => {
     expect(rolled?.shares?.reduce((sum, { percent }) => sum + percent, 0)).toBe(100);
     const taught = (await look(lessonOf(['pod/client', 'service/web'], [], { mode: 'learn' }), true)).visitor;
     expect(stripOf(taught, 200)).toBe(stripOf(rolled, 200));
-    expect(taught?.shares?.map(({ revision }) => revision.name)).toEqual(['1.0', 'revision 2']);
+    expect(taught?.shares?.map(({ revision }) => revision.name)).toEqual(['1.0', 'version 2']);
     await run(0, 'kubectl scale deployment web --replicas=3');
     expect(sharesOf((await look()).visitor)).toEqual(sharesOf(rolled));
     await run(4);
@@ -419,6 +419,8 @@ describe('the past of a strip', () => {
     const past = stripOf(visitor, 200).slice(0, rolled?.visits.length);
     expect(past).toBe(stripOf(rolled, 200));
     expect(stripOf(visitor, 5)).toBe('■■■■■');
+    const huesOf = (visits: Visitor['visits'] = []) => visits.map(({ revision }) => revision?.hue);
+    expect(huesOf(visitor?.visits.slice(0, past.length))).toEqual(huesOf(rolled?.visits));
   });
 
   test('a StatefulSet that replaces a pod does not change what the old pod of that name answered', async () => {

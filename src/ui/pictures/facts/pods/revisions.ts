@@ -170,17 +170,17 @@ function revisionsOf(subject: Subject, versions: readonly Version[]): [string, R
     const wanted = versionSigns.map((_, step) => (version.place + step) % length);
     looks.set(version, wanted.find((look) => ![...looks.values()].includes(look)) ?? version.place % length);
   }
-  const read = imageAmong(live);
+  const read = imageAmong(versions);
   const newest = Math.max(...versions.map(({ number }) => number));
   const imageOf = (version: Version) => {
     const isHidden = isPastSecret(subject) || (subject.focus?.isSecret === true && version.number === newest);
-    const isTaken = !version.isLive && live.some((other) => tagOf(read(other)) === tagOf(read(version)));
-    return isHidden || isTaken ? '' : read(version);
+    return isHidden ? '' : read(version);
   };
   const nameOf = (version: Version) => {
-    const revision = podWords[subject.language].revision(version.number);
-    const isRolling = live.some((other) => other !== version && other.rival === version.rival);
-    return version.rival === undefined ? revision : isRolling ? `${version.rival} ${revision}` : version.rival;
+    const { place, rival } = version;
+    const count = versions.filter((other) => other.rival === rival && other.place <= place).length;
+    const name = podWords[subject.language].version(count);
+    return rival === undefined ? name : count > 1 ? `${rival} ${name}` : rival;
   };
   return versions.map((version) => {
     const look = looks.get(version) ?? version.place % length;
@@ -190,14 +190,18 @@ function revisionsOf(subject: Subject, versions: readonly Version[]): [string, R
   });
 }
 
-/** The image of the first container whose tag tells the versions apart, without its registry and its digest. */
+/**
+ * The image of a version's first container whose tag is its own, without the registry and the digest; empty if it has none.
+ * Of two versions of one workload the older keeps the tag, so that no rollout renames it.
+ */
 function imageAmong(versions: readonly Version[]): (version: Version) => string {
-  const imageAt = (index: number) => (version: Version) =>
-    neutraliseLine(version.images[index]?.replace(/@.*/, '').replace(/.*\//, '') ?? '');
-  const readers = (versions[0]?.images ?? ['']).map((_, index) => imageAt(index));
-  const tellsApart = (read: (version: Version) => string) =>
-    new Set(versions.map((version) => tagOf(read(version)))).size === versions.length;
-  return readers.find(tellsApart) ?? (() => '');
+  const imagesOf = ({ images }: Version) =>
+    images.map((image) => neutraliseLine(image.replace(/@.*/, '').replace(/.*\//, '')));
+  return (version) => {
+    const others = versions.filter(({ place, rival }) => place < version.place || rival !== version.rival);
+    const tags = others.map((other) => imagesOf(other).map(tagOf));
+    return imagesOf(version).find((image, index) => tags.every((taken) => taken[index] !== tagOf(image))) ?? '';
+  };
 }
 
 /** An image without a tag goes by its own name. */

@@ -23,7 +23,7 @@ const english = {
   leftOver: (count: number) => `+${count} that would not be replaced`,
   suspended: 'suspended',
   paused: 'rollout paused',
-  revision: (number: number) => `revision ${number}`,
+  version: (number: number) => `version ${number}`,
   newPod: 'new pod',
   refused: 'refused',
 };
@@ -52,7 +52,7 @@ const spanish: PodWords = {
   leftOver: (count) => (count === 1 ? '+1 que no se repondría' : `+${count} que no se repondrían`),
   suspended: 'suspendido',
   paused: 'rollout en pausa',
-  revision: (number) => `revisión ${number}`,
+  version: (number) => `versión ${number}`,
   newPod: 'pod nuevo',
   refused: 'rechazado',
 };

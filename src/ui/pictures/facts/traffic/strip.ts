@@ -10,7 +10,7 @@ import {
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { revisionsOverTime } from '../pods/pod-of.ts';
-import { isPastSecret } from '../pods/revisions.ts';
+import { isPastSecret, versionSigns } from '../pods/revisions.ts';
 import type { Visit, Visitor } from '../thing.ts';
 import { changedAtUs } from './changes.ts';
 import { type ClientLine, clientLinesOf, failuresLoggedBy } from './client-log.ts';
@@ -125,11 +125,20 @@ function stripOf(
   const sinceUs = changedAtUs(subject.world, () => false, answered[0]?.at ?? subject.world.now, answered.at(-1)?.at);
   const recent = answered.filter(({ at }) => at >= sinceUs);
   return {
-    visits,
+    visits: withLastingHues(visits),
     count,
     totals: totalsOf(subject, sent, client),
     shares: sharesOf(recent.map(requestOf).map(visitOf), visits),
   };
+}
+
+/** An answer keeps its hue after its version has lost its pods or its rival. Only a strip with nothing but the first sign stays plain. */
+function withLastingHues(visits: readonly Visit[]): readonly Visit[] {
+  if (visits.every(({ revision }) => !revision || revision.sign === versionSigns[0])) return visits;
+  return visits.map(({ outcome, revision }) => ({
+    outcome,
+    revision: revision && { ...revision, hue: versionSigns.indexOf(revision.sign) },
+  }));
 }
 
 function totalsOf({ focus, world }: Subject, sent: readonly SentRequest[], client?: string): Visitor['totals'] {

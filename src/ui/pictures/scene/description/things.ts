@@ -186,7 +186,7 @@ export function podsIn(speaker: Speaker, box: string, pods: Pods, nameOf = (pod:
   return [...ofNamed, ...ofCounted];
 }
 
-/** `version 2.0`, `revision 2` */
+/** `version 2.0`, `version 2` */
 export function versionOf({ words }: Speaker, { image, name }: Revision): string {
   return image === '' ? name : words.version(name);
 }
