@@ -23,10 +23,11 @@ export function sceneOf(subject: Subject, isSwitched = false): Scene {
 
 /**
  * The arrangement by node, for the first screen and the big screen.
- * @param isWhole  everything is solid, and there is no close-up
+ * @param isWhole   everything is solid, and there is no close-up
+ * @param unplaced  as for `byNodeOf`
  */
-export function stageOf(subject: Subject, isWhole = false): ByNodeScene {
-  const scene = byNodeOf(subject);
+export function stageOf(subject: Subject, isWhole = false, unplaced: readonly string[] = []): ByNodeScene {
+  const scene = byNodeOf(subject, unplaced);
   return withAttention(isWhole || !asksForStage(subject) ? scene : onStage(scene, subject), subject);
 }
 

@@ -18,7 +18,7 @@ import type { Subject } from '../subject/subject.ts';
 import { Motion } from './motion.ts';
 import { Playback } from './playback.ts';
 import { type Film, filmOfLast, findReplay, mayHaveFilm, motionOfLast, type Replay, sentenceOf } from './replay.ts';
-import { sceneAtHop } from './scene-at-hop.ts';
+import { sceneAtHop, unplacedAt } from './scene-at-hop.ts';
 import { flightMs, trafficAt } from './traffic.ts';
 
 export interface ReplayRequest {
@@ -166,6 +166,12 @@ export class SlowlyPlayer {
   /** The playback, while it has a hop on screen. */
   get shown(): Playback | undefined {
     return this.hasHops && this.#play?.state !== 'closed' ? this.#play?.playback : undefined;
+  }
+
+  /** The keys of the pods that must not stand on their nodes yet. */
+  get unplaced(): readonly string[] {
+    const { shown } = this;
+    return shown?.replay.kind === 'story' ? unplacedAt(shown.replay, shown.index) : [];
   }
 
   get shownKind(): Replay['kind'] | undefined {

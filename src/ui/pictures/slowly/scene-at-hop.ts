@@ -19,17 +19,20 @@ export function sceneAtHop(subject: Omit<Subject, 'entries'>, story: Story, inde
   const actors = hop ? actorsOf(hop, story.change) : [];
   const hosts = actors.flatMap((actor) => /^([^/]+)(?:\/(?:kubelet|containerd))?$/.exec(actor)?.[1] ?? []);
   const entries = ['machines', ...hosts.slice(0, 1).map((host) => `machine/${host}`)].map(parseEntry);
-  // A hop shows the moment of its last fact, at which the scheduler may already have placed the first of several pods.
-  const unplaced = story.hops
-    .slice(index + 1)
-    .flatMap(({ facts, kind }) => (kind === 'bound' ? facts : []))
-    .filter(({ atUs }) => atUs <= (hop?.atUs ?? 0) + eventLagUs)
-    .map(({ subject: { name, namespace } }) => `pod/${namespace}/${name}`);
-  const scene = byNodeOf({ ...subject, entries }, unplaced);
+  const scene = byNodeOf({ ...subject, entries }, unplacedAt(story, index));
   const targets = [...actors, ...hosts.map((host) => spelledOut(`node/${host}`))];
   const places = targets.flatMap((target) => placeFor(scene, target, subject.world)?.key ?? []);
   // Of several actors, one that is drawn comes before one for which its machine stands.
   const at = places.find((key) => actors.includes(key)) ?? places[0];
   const text = captionAt(story, index, subject.language);
   return { ...scene, notes: [{ moment: 'beat', health: 'unrevealed', at, text }] };
+}
+
+/** A hop shows the moment of its last fact, at which the scheduler may already have placed pods. @returns the keys of those of which a later hop tells */
+export function unplacedAt({ hops }: Story, index: number): string[] {
+  return hops
+    .slice(index + 1)
+    .flatMap(({ facts, kind }) => (kind === 'bound' ? facts : []))
+    .filter(({ atUs }) => atUs <= (hops[index]?.atUs ?? 0) + eventLagUs)
+    .map(({ subject: { name, namespace } }) => `pod/${namespace}/${name}`);
 }

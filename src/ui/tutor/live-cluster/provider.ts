@@ -173,8 +173,9 @@ export class WorldProvider implements ClusterProvider {
   stage(language: Language, isWhole = false): ByNodeScene {
     const [{ shown }, focus] = [this.history, this.#focus(language)];
     const memo = isWhole ? this.#wholeStage : this.#stage;
-    return memo.read(shown, [focus, language, this.#footprints.revision], () =>
-      stageOf(this.#subjectOf(shown, focus, language), isWhole),
+    const { unplaced } = this.slowly;
+    return memo.read(shown, [focus, language, this.#footprints.revision, unplaced.join()], () =>
+      stageOf(this.#subjectOf(shown, focus, language), isWhole, unplaced),
     );
   }
 
