@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { drawScene } from '../../../../src/ui/ink/scene/draw-scene.ts';
 import { createTheme } from '../../../../src/ui/ink/theme.ts';
-import { broken, type Visitor } from '../../../../src/ui/pictures/facts/thing.ts';
+import { broken, type Detail, type Visitor } from '../../../../src/ui/pictures/facts/thing.ts';
 import { type ByOwnerScene, thingsOf } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
-import { byOwner, group, owner, pod, samples, tier } from '../../pictures/scene/samples.ts';
+import { byOwner, detail, group, owner, pod, samples, thing, tier } from '../../pictures/scene/samples.ts';
 
 const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
 const rooms = [
@@ -57,6 +57,15 @@ test('the status of a pod moves nothing', () => {
   const sceneWith = (word: string) =>
     byOwner([group([tier({ owners: [owner('Deployment', 'web', [pod('a', 'failing', [], { word }), pod('b')])] })])]);
   expect(placesOf(sceneWith('CreateContainerConfigError'))).toEqual(placesOf(sceneWith('Error')));
+});
+
+test('the value that replaces a `?` beside a pod moves nothing', () => {
+  const claim = thing('claim', 'PersistentVolumeClaim', 'orders');
+  const placesWith = (mount: Detail) => {
+    const owners = [owner('Deployment', 'orders', [pod('hxbgp', 'ready', [mount])])];
+    return placesOf(byOwner([group([tier({ owners, chains: [[claim]] })])], { askedDetails: ['mount'] }), rooms[1]);
+  };
+  expect(placesWith(detail('mount', '/data', 'photos'))).toEqual(placesWith(detail('mount', '', '?')));
 });
 
 test('the old pods stay in their places when a rollout begins', () => {

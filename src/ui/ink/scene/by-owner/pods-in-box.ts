@@ -98,7 +98,8 @@ function inRows(pods: Pods, seats: number, pen: Pen, seating: Seating): Block {
   const width = indent + nameWidth + (detailWidth > 0 ? detailWidth + 1 : 0);
   return {
     width,
-    widest: width + wideTile + gap,
+    // A value that replaces a `?` finds its room kept.
+    widest: width + (detailWidth > 0 ? Math.max(0, wideSeat - detailWidth) : 0) + wideTile + gap,
     height: seats,
     draw(sheet, area) {
       const seatAt = (index: number) => ({
