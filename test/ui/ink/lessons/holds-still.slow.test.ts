@@ -48,6 +48,11 @@ for (const lesson of sweep(courseLessons, ({ id }) => IN_CI.includes(id)))
     const seed = courseLessons.indexOf(lesson);
     const played = await openTutor(100, seed % 2 === 0 ? 'en' : 'es', { lessonId: lesson.id });
     played.close();
+    // Time passes only for a command that waits, such as one that gets no answer from the API server.
+    const waiting = setInterval(() => {
+      if (played.tutor.shell?.terminal.isBusy) played.app.model().cluster.pass(100, 100);
+    }, 1_000);
+    onTestFinished(() => clearInterval(waiting));
     await played.settled();
     const lines = fc.sample(fc.constantFrom(...readings), { seed, numRuns: 2 * sizes.length * lesson.steps.length });
     for (const { id } of lesson.steps.slice(0, -1)) {
