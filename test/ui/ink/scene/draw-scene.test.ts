@@ -37,6 +37,7 @@ test('the samples look as in their golden frames', () => {
   const roomy = [
     `# rollingUpdate, 118×16\n${drawn(samples.rollingUpdate, 16, { width: 118 })}\n`,
     `# rollingUpdate, large print\n${drawn(samples.rollingUpdate, 14, { width: 98, isLarge: true })}\n`,
+    `# policy, large print\n${drawn(samples.policy, 16, { width: 98, isLarge: true })}\n`,
     `# tenWorkloads, 118×18\n${drawn(samples.tenWorkloads, 18, { width: 118 })}\n`,
   ];
   expectGolden('scenes-by-owner', [...frames, ...roomy].join('\n'));

@@ -82,7 +82,7 @@ function packed(pen: Pen, height: number): Block | undefined {
 function rowsBelow(scene: ByOwnerScene, pen: Pen, sheet: Sheet, x: number, height: number): Phrase[] {
   const { soleOwner } = pen.outline;
   const captions = [
-    soleOwner && hasParts(soleOwner, pen) ? captionOf(soleOwner, pen) : [],
+    soleOwner && hasParts(soleOwner, pen) && !pen.form.isFramed ? captionOf(soleOwner, pen) : [],
     [span(scene.attention.caption, 'accent')],
   ];
   const start = asManyAsFit(captions, pen.width - x);

@@ -29,6 +29,8 @@ export interface Form {
   readonly sides: 'below' | 'cards' | 'stacks';
   /** A namespace or a release is a frame, and not a heading. */
   readonly hasFrames: boolean;
+  /** A workload is a frame around the boxes of its ReplicaSets or Jobs, and a visitor in a stack is a card. */
+  readonly isFramed: boolean;
   /** Kinds are left out. */
   readonly isBrief: boolean;
 }
@@ -45,6 +47,7 @@ const generous: Form = {
   lead: 'inline',
   sides: 'cards',
   hasFrames: true,
+  isFramed: false,
   isBrief: false,
 };
 const usual: Form = { ...generous, details: 'subject', mostSeats: 4 };
@@ -77,6 +80,8 @@ export const tableForm = bare;
 
 /** Large print has solid pods, and no detail that is not the subject. */
 const largeForms: readonly Form[] = [
+  { ...usual, pods: 'tiles', mostSeats: 8, isFramed: true },
+  { ...usual, pods: 'tiles', lead: 'stack', isFramed: true },
   { ...usual, pods: 'tiles', mostSeats: 8 },
   { ...usual, pods: 'tiles', lead: 'stack' },
   ...forms.filter(({ details }) => details !== 'all' && details !== 'outer'),

@@ -2,8 +2,9 @@
 import type { Thing, Visitor } from '../../../pictures/facts/thing.ts';
 import { forkOf } from '../../../pictures/scene/by-owner/fork.ts';
 import { type Group, noAttention } from '../../../pictures/scene/cluster-scene.ts';
-import { type Block, largest, lines, stacked } from '../parts/block.ts';
+import { type Block, boxed, largest, lines, stacked } from '../parts/block.ts';
 import { detailRows, hanging } from '../parts/details.ts';
+import { edgeOf } from '../parts/look.ts';
 import { firstThatFits, type Phrase, separated, span, widthOf } from '../parts/phrase.ts';
 import type { Sheet } from '../parts/sheet.ts';
 import { reportOf, stripOf, visitorName } from '../parts/visitor.ts';
@@ -67,7 +68,17 @@ function inStack(visitor: Visitor, pen: Pen, least: number): Block {
   const width = Math.max(least, nameWidthOf(visitor, pen));
   const middle = visitor.visits.length > 0 ? stripOf(visitor, width) : requestOf(visitor, width);
   const below = lines([middle, reportOf(visitor, width, pen.scene.language)]);
-  return { ...stacked([headed(visitor.key, visitorName(visitor, pen)), below]), width };
+  if (!pen.form.isFramed) return { ...stacked([headed(visitor.key, visitorName(visitor, pen)), below]), width };
+  const edge = edgeOf({ ...visitor, health: 'good' }, pen.scene);
+  const card = boxed({ edge, title: visitorName(visitor, pen, true), inside: { ...below, width } });
+  return {
+    ...card,
+    draw(sheet, area) {
+      card.draw(sheet, area);
+      // Its wire leaves from the first row inside.
+      sheet.areas.set(visitor.key, { ...area, y: area.y + 1, height: 1 });
+    },
+  };
 }
 
 /** Above an entrance, two rows: the name with the request, and the strip with the answer beside the wire that leads down. */

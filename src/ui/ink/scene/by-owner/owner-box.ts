@@ -1,4 +1,4 @@
-/** A workload is a box around its pods, or the name below the boxes of its ReplicaSets or Jobs. */
+/** A workload is a box around its pods, or a frame or a name for the boxes of its ReplicaSets or Jobs. */
 
 import type { Owner } from '../../../pictures/facts/thing.ts';
 import { allPodsOf, isNested } from '../../../pictures/scene/by-owner/members.ts';
@@ -50,7 +50,7 @@ function partsOf(owner: Owner, outer: Pen, manner: Manner): Block {
   // The box of a ReplicaSet tells what its pods run, and half of the room has no seats for more.
   const details = outer.level.details.filter((kind) => kind === 'node' || outer.scene.askedDetails.includes(kind));
   const pen = { ...outer, level: { ...outer.level, details } };
-  const half = Math.floor((pen.width - 1) / 2);
+  const half = Math.floor((pen.width - (pen.form.isFramed ? 5 : 1)) / 2);
   const widestSeat = manner.manner === 'tiles' ? undefined : Math.max(seatOfPart, Math.floor(half / 4));
   const parts = owner.owners.map((part): Block => {
     const { listed, total } = part.pods;
@@ -67,6 +67,8 @@ function partsOf(owner: Owner, outer: Pen, manner: Manner): Block {
   const own =
     owner.pods.total > 0 ? [podBox({ ...owner, owners: [] }, pen, { ...manner, planned: owner.pods.total })] : [];
   const boxes = beside([...parts, ...own]);
+  if (pen.form.isFramed)
+    return labelled(boxed({ edge: edgeOf({ ...owner, health: 'good' }, pen.scene), inside: boxes }), owner, pen);
   if (owner.key === pen.outline.soleOwner?.key) return boxes;
   return keyed(owner.key, stacked([boxes, lines([captionOf(owner, pen)])]));
 }
