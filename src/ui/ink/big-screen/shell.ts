@@ -41,7 +41,7 @@ const failureWords = /\b(?:NotReady|\w+BackOff|Err(?:or|Image\w+)|OOMKilled|Forb
 const waitingWords = /\b(?:Pending|Terminating|ContainerCreating)\b/g;
 
 /** @returns the output of the current step; all output while the speaker improvises */
-export function shownScrollback({ isImprovising, state, terminal }: ViewModel): Scrollback {
+function shownScrollback({ isImprovising, state, terminal }: ViewModel): Scrollback {
   const { scrollback = createScrollback() } = terminal ?? {};
   const from = isImprovising ? 0 : (state.bigScreen.firstLine ?? 0);
   // A command may have cleared the screen.

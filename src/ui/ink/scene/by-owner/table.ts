@@ -112,7 +112,7 @@ function columnsOf(tier: Tier, pen: Pen): Phrase[] {
 function signsIn({ listed, total }: Pods, owner: Thing, pen: Pen): Phrase {
   const present = listed.filter(({ lifecycle }) => lifecycle !== 'gone');
   if (present.length === 0 || total > mostSigns) return [span(owner.word, isTrouble(owner) ? 'warn' : 'dim')];
-  return separated(present.map((pod) => podSign(pod, pen, { hasRevision: true })));
+  return separated(present.map((pod) => podSign(pod, pen)));
 }
 
 function partsOf(tier: Tier, pen: Pen): Phrase[] {

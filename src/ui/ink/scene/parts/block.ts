@@ -83,20 +83,17 @@ export function beside(blocks: readonly Block[], gap = 1): Block {
 }
 
 /** From top to bottom. Each keeps its height, and gets the whole width. */
-export function stacked(blocks: readonly Block[], gap = 0): Block {
+export function stacked(blocks: readonly Block[]): Block {
   const shown = blocks.filter(({ height }) => height > 0);
   return {
     width: largest(shown.map(({ width }) => width)),
     widest: largest(shown.map(widestOf)),
-    height: total(
-      shown.map(({ height }) => height),
-      gap,
-    ),
+    height: total(shown.map(({ height }) => height)),
     draw(sheet, { width, x, y }) {
       let top = y;
       for (const block of shown) {
         block.draw(sheet, { x, y: top, width, height: block.height });
-        top += block.height + gap;
+        top += block.height;
       }
     },
   };

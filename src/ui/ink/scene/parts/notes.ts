@@ -6,7 +6,7 @@ import { sceneWordsIn } from '../../../pictures/scene/spoken-words.ts';
 import { cells, wrap } from '../../../words/line.ts';
 import { shortened } from '../../../words/shortened.ts';
 import { stateStyles } from './look.ts';
-import { asManyAsFit, firstThatFits, isEmpty, type Phrase, separated, span, twoSpaces, widthOf } from './phrase.ts';
+import { asManyAsFit, isEmpty, type Phrase, separated, span, twoSpaces, widthOf } from './phrase.ts';
 
 type WithNotes = Pick<Arranged, 'language' | 'notes'>;
 
@@ -36,11 +36,9 @@ function formerCause({ was }: Note, { language }: WithNotes): Phrase {
   return was ? [span(sceneWordsIn[language].was(was), 'dim')] : [];
 }
 
-/** The notes in one row, with the names of their things. A former cause takes only the room that is left. */
-export function notesInRow(scene: WithNotes, width: number, things: readonly Thing[] = []): Phrase {
-  const phrases = scene.notes.map((note) =>
-    firstThatFits([phraseOfNote(note, nameAt(note, things)), phraseOfNote(note)], width),
-  );
+/** The notes in one row. A former cause takes only the room that is left. */
+export function notesInRow(scene: WithNotes, width: number): Phrase {
+  const phrases = scene.notes.map((note) => phraseOfNote(note));
   return asManyAsFit([...phrases, ...scene.notes.map((note) => formerCause(note, scene))], width);
 }
 

@@ -15,9 +15,9 @@ export interface PodForm {
   readonly hasRevision?: boolean | undefined;
 }
 
-/** `●`. With `hasRevision`, a Ready pod is the sign of its revision, as in the visitor's strip. */
-export function podSign(pod: Pod, { scene }: Brush, { hasRevision }: PodForm = {}): Phrase {
-  const hue = hasRevision && pod.lifecycle === 'ready' ? styleOfRevision(pod.revision) : undefined;
+/** `●`. While there are two versions, a Ready pod is the sign of its revision, as in the visitor's strip. */
+export function podSign(pod: Pod, { scene }: Brush): Phrase {
+  const hue = pod.lifecycle === 'ready' ? styleOfRevision(pod.revision) : undefined;
   const sign = hue && pod.revision ? pod.revision.sign : podSigns[pod.lifecycle];
   const emphasis = emphasisOf(pod.key, scene);
   const isLit = emphasis === 'read' || emphasis === 'changed' || emphasis === 'beat';
@@ -53,7 +53,7 @@ function solidStyleOf(pod: Pod, { scene }: Brush): Style | undefined {
 }
 
 /** A solid block of colour with the pod's name, for the big screen. */
-export function podTile(pod: Pod, brush: Brush, form: PodForm = {}, height = 3): Block {
+export function podTile(pod: Pod, brush: Brush, form: PodForm, height: number): Block {
   const name = podName(pod, brush, form, true);
   const style = solidStyleOf(pod, brush);
   if (!style) {

@@ -47,7 +47,7 @@ export function titleOf(
 }
 
 /** The mark of a cause or a repair, and else the thing's state. A release keeps its revision. */
-export function statusOf(thing: Thing, { scene }: Brush, { isBrief }: ThingForm = {}): Phrase {
+function statusOf(thing: Thing, { scene }: Brush, { isBrief }: ThingForm = {}): Phrase {
   const mark = markOf(thing, scene);
   if (!isEmpty(mark)) return thing.shape === 'release' ? separated([mark, stateOf(thing)]) : mark;
   return stateOf(isBrief && !isTrouble(thing) ? { ...thing, word: '' } : thing);
