@@ -178,9 +178,9 @@ function revisionsOf(subject: Subject, versions: readonly Version[]): [string, R
   };
   const nameOf = (version: Version) => {
     const { place, rival } = version;
-    const count = versions.filter((other) => other.rival === rival && other.place <= place).length;
-    const name = podWords[subject.language].version(count);
-    return rival === undefined ? name : count > 1 ? `${rival} ${name}` : rival;
+    const hasOlder = versions.some((other) => other.rival === rival && other.place < place);
+    const name = podWords[subject.language].version(place + 1);
+    return rival === undefined ? name : hasOlder ? `${rival} ${name}` : rival;
   };
   return versions.map((version) => {
     const look = looks.get(version) ?? version.place % length;
