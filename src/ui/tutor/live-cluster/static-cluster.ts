@@ -14,7 +14,9 @@ function staticCluster(): ClusterProvider {
   return {
     ...clock,
     pauses: new PauseHolders(clock),
+    name: '',
     revision: 0,
+    second: 0,
     repro: '',
     revealed: { files: [], unread: [], used: [], isCopy: false },
     shared: () => undefined,

@@ -9,8 +9,9 @@ import {
 } from '../../../../sim/cluster/observe/requests/ways.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { Subject } from '../../subject/subject.ts';
+import { isBefore, keepsChanging } from '../../watched.ts';
 import { revisionsOverTime } from '../pods/pod-of.ts';
-import { isPastSecret, versionSigns } from '../pods/revisions.ts';
+import { versionSigns } from '../pods/revisions.ts';
 import type { Visit, Visitor } from '../thing.ts';
 import { changedAtUs } from './changes.ts';
 import { type ClientLine, clientLinesOf, failuresLoggedBy } from './client-log.ts';
@@ -46,7 +47,7 @@ const jitterUs = 100_000;
 
 /** Whether a program of this machine or pod has lately sent requests again and again. */
 export function keepsCalling(world: World, from: string): boolean {
-  const latest = ofPrograms(world, from).filter(({ at }) => world.now - at < shownUs);
+  const latest = ofPrograms(world, from).filter(({ at }) => isBefore(world, at + shownUs));
   return latest.length >= shortestStrip && (latest.at(-1)?.at ?? 0) - (latest[0]?.at ?? 0) > slackUs;
 }
 
@@ -94,6 +95,7 @@ function isWaiting(way: Way, from: string): boolean {
  */
 export function stripBySecond(subject: Subject, from: string, client: string | undefined, loop?: string): Strip {
   const { world } = subject;
+  keepsChanging(world);
   const sent = loop ? ofCommands(world, from).filter(({ address }) => address === loop) : ofPrograms(world, from);
   // The kubelet removes the log of a deleted pod.
   const lines = client === undefined ? [] : clientLinesOf(world, client, mostLines);
@@ -224,12 +226,11 @@ function secondsOf(requests: readonly Request[], periodUs: number, nowUs: number
   return seconds;
 }
 
-/** While the past is secret, the pod that answered would give the cause away. */
 function visitReader(subject: Subject): (request: Request | undefined) => Visit {
   const servers = new Map<string, ReturnType<typeof revisionsOverTime>>();
   return (request) => {
     const { outcome = 'silent', server, startUs = 0 } = request ?? {};
-    if (server === undefined || outcome === 'failed' || isPastSecret(subject)) return { outcome };
+    if (server === undefined || outcome === 'failed') return { outcome };
     const revisionAt = servers.get(server) ?? revisionsOverTime(subject, podOfProcess(server));
     servers.set(server, revisionAt);
     return { outcome, revision: revisionAt(startUs) };
