@@ -47,7 +47,7 @@ export function titleOf(
 }
 
 /** The mark of a cause or a repair, and else the thing's state. A release keeps its revision. */
-export function statusOf(thing: Thing, { scene }: Brush, { isBrief }: ThingForm = {}): Phrase {
+function statusOf(thing: Thing, { scene }: Brush, { isBrief }: ThingForm = {}): Phrase {
   const mark = markOf(thing, scene);
   if (!isEmpty(mark)) return thing.shape === 'release' ? separated([mark, stateOf(thing)]) : mark;
   return stateOf(isBrief && !isTrouble(thing) ? { ...thing, word: '' } : thing);
@@ -59,9 +59,9 @@ export function headingOf(thing: Thing, brush: Brush, form: ThingForm = {}, isFr
   return separated([titleOf(thing, brush, form, isFramed), statusOf(thing, brush, form)], hasSign ? space : dot);
 }
 
-/** `( Service menu )`, `[ ConfigMap today ]`, or `┆ Secret key ┆` if it is missing. */
+/** `( Service menu )`, `│ ConfigMap today │`, or `┆ Secret key ┆` if it is missing. Square brackets are a control's. */
 export function pillOf(thing: Thing, brush: Brush, form: ThingForm = {}): Phrase {
-  const [left = '', right = ''] = thing.isMissing ? '┆┆' : isRound(thing) ? '()' : '[]';
+  const [left = '', right = ''] = thing.isMissing ? '┆┆' : isRound(thing) ? '()' : '││';
   const { style } = edgeOf(thing, brush.scene);
   return separated([[span(left, style)], headingOf(thing, brush, form), [span(right, style)]]);
 }

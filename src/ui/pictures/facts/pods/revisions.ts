@@ -16,7 +16,7 @@ import type { PodSubject, Version } from './readers.ts';
 import { podWords } from './words.ts';
 
 /** The first is the sign of any answer, so that the past stays as it is when a second version comes. */
-export const versionSigns: readonly string[] = [STRIP_SIGNS.ok, '◆', '★', '▼'];
+export const versionSigns: readonly string[] = [STRIP_SIGNS.ok, '◆', '◢', '▼'];
 /** The visitor's strip may have answers of a pod for this long after its end. */
 const answerSeconds = 45;
 /** Only so many workloads and Services of a namespace are compared, so that the cost does not grow with the cluster. */
@@ -152,15 +152,12 @@ function revisionsOf(subject: Subject, versions: readonly Version[]): [string, R
     const wanted = versionSigns.map((_, step) => (version.place + step) % length);
     looks.set(version, wanted.find((look) => ![...looks.values()].includes(look)) ?? version.place % length);
   }
-  const read = imageAmong(live);
-  const imageOf = (version: Version) => {
-    const isTaken = !version.isLive && live.some((other) => tagOf(read(other)) === tagOf(read(version)));
-    return isTaken ? '' : read(version);
-  };
+  const imageOf = imageAmong(versions);
   const nameOf = (version: Version) => {
-    const revision = podWords[subject.language].revision(version.number);
-    const isRolling = live.some((other) => other !== version && other.rival === version.rival);
-    return version.rival === undefined ? revision : isRolling ? `${version.rival} ${revision}` : version.rival;
+    const { place, rival } = version;
+    const hasOlder = versions.some((other) => other.rival === rival && other.place < place);
+    const name = podWords[subject.language].version(place + 1);
+    return rival === undefined ? name : hasOlder ? `${rival} ${name}` : rival;
   };
   return versions.map((version) => {
     const look = looks.get(version) ?? version.place % length;
@@ -170,14 +167,18 @@ function revisionsOf(subject: Subject, versions: readonly Version[]): [string, R
   });
 }
 
-/** The image of the first container whose tag tells the versions apart, without its registry and its digest. */
+/**
+ * The image of a version's first container whose tag is its own, without the registry and the digest; empty if it has none.
+ * Of two versions of one workload the older keeps the tag, so that no rollout renames it.
+ */
 function imageAmong(versions: readonly Version[]): (version: Version) => string {
-  const imageAt = (index: number) => (version: Version) =>
-    neutraliseLine(version.images[index]?.replace(/@.*/, '').replace(/.*\//, '') ?? '');
-  const readers = (versions[0]?.images ?? ['']).map((_, index) => imageAt(index));
-  const tellsApart = (read: (version: Version) => string) =>
-    new Set(versions.map((version) => tagOf(read(version)))).size === versions.length;
-  return readers.find(tellsApart) ?? (() => '');
+  const imagesOf = ({ images }: Version) =>
+    images.map((image) => neutraliseLine(image.replace(/@.*/, '').replace(/.*\//, '')));
+  return (version) => {
+    const others = versions.filter(({ place, rival }) => place < version.place || rival !== version.rival);
+    const tags = others.map((other) => imagesOf(other).map(tagOf));
+    return imagesOf(version).find((image, index) => tags.every((taken) => taken[index] !== tagOf(image))) ?? '';
+  };
 }
 
 /** An image without a tag goes by its own name. */
