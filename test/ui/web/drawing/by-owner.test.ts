@@ -16,6 +16,7 @@ import {
   tier,
   visitor,
 } from '../../pictures/scene/samples.ts';
+import { crossingsOf } from './crossings.ts';
 
 const rooms = {
   laptop: { width: 858, height: 541 },
@@ -174,22 +175,7 @@ it('no wire passes behind a card that it does not touch', () => {
     names,
     names.slice(1).map((_, index) => [0, index + 1] as const),
   );
-  const cards = drawing.shapes.filter(({ kind }) => kind === 'card' || kind === 'capsule');
-  const crossings = drawing.wires.flatMap(({ key = '', kind, path }) => {
-    const corners = [...path.matchAll(/([\d.-]+) ([\d.-]+)/g)].map(([, x, y]) => ({ x: Number(x), y: Number(y) }));
-    const legs = corners.slice(1).map(({ x, y }, at) => {
-      const { x: fromX, y: fromY } = corners[at]!;
-      return {
-        x: Math.min(x, fromX),
-        y: Math.min(y, fromY),
-        width: Math.abs(x - fromX) + 1,
-        height: Math.abs(y - fromY) + 1,
-      };
-    });
-    const others = cards.filter((card) => kind === 'request' && !key.includes(card.key));
-    return others.filter((card) => legs.some((leg) => overlap(leg, card))).map((card) => `${key} behind ${card.key}`);
-  });
-  expect(crossings).toEqual([]);
+  expect(crossingsOf(drawing)).toEqual([]);
 });
 
 it('a call to the tier after the next passes above the Service between them', () => {

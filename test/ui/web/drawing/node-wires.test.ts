@@ -3,6 +3,8 @@ import { expect, test } from 'vitest';
 import { drawByNode } from '../../../../src/ui/web/drawing/by-node/draw-by-node.ts';
 import { contains, widthOf } from '../../../../src/ui/web/frame/drawing.ts';
 import { web, website } from '../../ink/scene/by-node-samples.ts';
+import { link, thing } from '../../pictures/scene/samples.ts';
+import { crossingsOf } from './crossings.ts';
 
 const scene = website([[web('aaaaa')], [web('bbbbb'), web('ccccc')], [web('ddddd'), web('eeeee'), web('fffff')]]);
 
@@ -19,4 +21,17 @@ test.each([352, 620, 860])("at %i px, a wire passes beside its node's name and e
       const end = { ...points.at(-1)!, width: 0, height: 0 };
       expect(contains(shapes.find(({ key }) => key === pod.key)!, end)).toBe(true);
     }
+});
+
+test('the wires of Services in an upper row go around the visitor and its entrance', () => {
+  const others = ['catalog', 'shelves'].map((name) => thing('service', 'Service', name));
+  const pods = scene.nodes.flatMap((node) => node.pods.listed);
+  const entrances = [
+    [thing('route', 'Ingress', 'library'), ...scene.entrances.flat()],
+    ...others.map((each) => [each]),
+  ];
+  const links = others.flatMap((service) => pods.map((pod) => link('traffic', service, pod)));
+  const drawing = drawByNode({ ...scene, entrances, links }, { width: 761 });
+  expect(drawing.wires.filter(({ kind }) => kind === 'request')).toHaveLength(links.length);
+  expect(crossingsOf(drawing)).toEqual([]);
 });

@@ -23,7 +23,14 @@ export function nodesPiece(context: NodeContext, { isClosed, nodes }: ByNodeScen
   const groups = new Set(nodes.flatMap(({ pods }) => pods.listed.map(({ group }) => group)));
   const showsGroup = context.level.pods === 'names' && (groups.size > 1 || !context.isLarge);
   const compared = { ...context, comparedPods: nodes.flatMap(({ pods }) => pods.listed) };
-  const boxes = nodes.map((node) => nodeBox(compared, node, { width: share, isClosed, showsGroup }));
+  const boxesOf = (least: number) =>
+    nodes.map((node) => nodeBox(compared, node, { width: least, isClosed, showsGroup }));
+  const equal = boxesOf(share);
+  // A node that needs more than its share, as for a taint, takes it from the others.
+  const excesses = equal.map((box) => box(0).width - share).filter((excess) => excess > 0);
+  const lack = excesses.reduce((sum, excess) => sum + excess, 0);
+  const isUneven = lack > 0 && excesses.length < columns && context.isTight && !context.isLarge;
+  const boxes = isUneven ? boxesOf(share - Math.ceil(lack / (columns - excesses.length))) : equal;
   const sized = (height: number) => boxes.map((box) => box(height));
   const pieces = sized(Math.max(0, ...sized(0).map(({ height }) => height)));
   const rows = [pieces.slice(0, columns), pieces.slice(columns)];

@@ -36,20 +36,28 @@ export function wayPiece(context: NodeContext, scene: ByNodeScene, width: number
   const beside = [proxy ? cardPiece(context, proxy) : nothing, ...others];
   const whole = row([main, ...beside], gap);
   // The wires of the first Service must not pass behind the other cards.
-  const way = whole.width <= width ? whole : stack([flow(beside, width, [8, 6]), main], 8);
+  const calls = whole.width <= width ? whole : stack([flow(beside, width, [8, 6]), main], 8);
+  const way = form === 'least' ? withOneObject(context, scene, calls, width) : calls;
   const height = isLarge && !isTight ? stageWayHeight : 0;
   return stack([hasStrip ? wideStripPiece(context, first, width) : nothing, within(way, { height })], isTight ? 6 : 12);
 }
 
-export function objectsPiece(context: NodeContext, { askedDetails, objects }: ByNodeScene, width: number): Piece {
-  // The gauges of the nodes need these rows.
-  if (context.form === 'least' && askedDetails.includes('resource')) return nothing;
-  const shown =
-    context.form === 'least'
-      ? objects.filter(({ key }) => isPointedAt(context, key)).slice(0, 1)
-      : objects.slice(0, mostObjects[context.form]);
+/** The least form has one object, beside the calls. Only one that the scene points at is worth a row of its own, unless the gauges of the nodes or their pods need it. */
+function withOneObject(context: NodeContext, { askedDetails, objects }: ByNodeScene, calls: Piece, width: number) {
+  const pointed = objects.find(({ key }) => isPointedAt(context, key));
+  const object = pointed ?? objects[0];
+  if (!object) return calls;
+  const card = cardPiece(context, object);
+  const beside = row([calls, card], 8);
+  if (calls.height > 0 && beside.width <= width) return beside;
+  const isWorthRow = pointed !== undefined && !askedDetails.includes('resource') && context.level.pods !== 'counts';
+  return isWorthRow ? stack([card, calls], 8) : calls;
+}
+
+export function objectsPiece(context: NodeContext, { objects }: ByNodeScene, width: number): Piece {
+  if (context.form === 'least') return nothing;
   return flow(
-    shown.map((thing) => cardPiece(context, thing)),
+    objects.slice(0, mostObjects[context.form]).map((thing) => cardPiece(context, thing)),
     width,
     [8, 6],
   );

@@ -8,10 +8,10 @@ import type { OwnerContext } from './form.ts';
 import { layersPiece } from './layers.ts';
 import { type TierPiece, tierPiece } from './tier.ts';
 
-/** Its name and its address then share a line. */
-const lowVisitorWidth = 230;
-/** The room for the wires between the rows of an entrance that is too wide for one. */
-const foldDrop = 18;
+/** A wide visitor has its name and its address in one line. It gives up width to keep the entrance beside it. */
+const lowVisitorWidths = { least: 150, most: 230 };
+/** The room for the wires below an entrance, and between its rows if it is too wide for one. */
+const foldDrop = 16;
 
 /** @param isAlone  the scene has no other group */
 export function applicationPiece(context: OwnerContext, group: Group, width: number, isAlone: boolean): Piece {
@@ -19,12 +19,15 @@ export function applicationPiece(context: OwnerContext, group: Group, width: num
   const gap = isTight ? 20 : 36;
   const isDown = context.form.tiers === 'down';
   const fork = forkOf(group.entrance, context.scene.links);
+  const entrance = fork ? forkPieces(context, fork, gap) : group.entrance.map((thing) => cardPiece(context, thing));
+  const free = width - entrance.reduce((sum, piece) => sum + piece.width + gap, 0);
+  const lowWidth = free < lowVisitorWidths.least ? lowVisitorWidths.most : Math.min(free, lowVisitorWidths.most);
   const visitors = stack(
-    group.visitors.map((visitor) => visitorPiece(context, visitor, isDown && !fork ? lowVisitorWidth : undefined)),
+    group.visitors.map((visitor) => visitorPiece(context, visitor, isDown && !fork ? lowWidth : undefined)),
     6,
   );
-  const entrance = fork ? forkPieces(context, fork, gap) : group.entrance.map((thing) => cardPiece(context, thing));
-  const inOneRow = row([visitors, ...entrance], gap);
+  // Above a column of Services, the cards end on one line, so that the wires to them pass below the visitor.
+  const inOneRow = row([visitors, ...entrance], gap, isDown ? 1 : 0.5);
   // Smaller cards are tried before an entrance is folded.
   const isFolded = isTight && inOneRow.width > width;
   const folded = () =>
@@ -37,7 +40,7 @@ export function applicationPiece(context: OwnerContext, group: Group, width: num
       gap / 2,
     ),
   );
-  if (isDown) return stack([start, downwards(context, group, services, width)], isFolded ? foldDrop : 8, 0);
+  if (isDown) return stack([start, downwards(context, group, services, width)], entrance.length > 0 ? foldDrop : 8, 0);
   const tiers = tiersOf(context, group, width, gap, isAlone && group.entrance.length === 0);
   const [first] = group.visitors;
   const tally = first && !isTight ? loose(`tally ${first.key}`, tallyPiece(context, first)) : nothing;
@@ -85,7 +88,7 @@ function downwards(context: OwnerContext, { tiers }: Group, services: readonly P
   const rows = tiers.map((tier, index) =>
     row([within(services[index] ?? nothing, { width }), tierPiece(context, tier, most - width - gap, false)], gap),
   );
-  return stack(rows, 10, 0);
+  return stack(rows, 6, 0);
 }
 
 /** Each tier gets the width that it needs for one row of pods, or else an equal share of what the others leave. */

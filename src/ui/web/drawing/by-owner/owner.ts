@@ -7,8 +7,9 @@ import { boxPiece, marginOf, titlePiece } from '../shapes/card.ts';
 import { type Context, hueOf, outlineOf } from '../shapes/context.ts';
 import { controlsPiece } from '../shapes/controls.ts';
 import { detailsPiece } from '../shapes/details.ts';
-import { enclosed, flow, type Piece, padded, paragraph, row, stack, text, within } from '../shapes/piece.ts';
+import { enclosed, flow, nothing, type Piece, padded, paragraph, row, stack, text, within } from '../shapes/piece.ts';
 import { podsPiece, roomForPods } from '../shapes/pod.ts';
+import { laneGap } from '../shapes/wires.ts';
 import type { OwnerContext } from './form.ts';
 
 export interface OwnerRoom {
@@ -16,6 +17,8 @@ export interface OwnerRoom {
   readonly least: number;
   readonly most: number;
   readonly isListed: boolean;
+  /** Wires come from the side, and run below the row of pods. */
+  readonly hasLane: boolean;
 }
 
 const leastPodsWidth = 52;
@@ -53,14 +56,16 @@ function linePiece(context: OwnerContext, owner: Owner, most: number): Piece {
   // Pods that would take several short rows get the whole width.
   const whole = line.height > 60 ? stack([pods(most - 14), row([title, corner], 16)], 4) : line;
   const narrow = stack([title, row([pods(Math.max(leastPodsWidth, title.width)), corner], 8)], 0);
-  return enclosed(padded(tiers === 'layers' ? narrow : whole, 7, 3), outlineOf(context, owner, 'card'));
+  const names = tiers === 'across' && context.level.pods !== 'counts' ? innerNames(context, owner, most - 14) : nothing;
+  return enclosed(
+    padded(stack([tiers === 'layers' ? narrow : whole, names], 0), 7, 3),
+    outlineOf(context, owner, 'card'),
+  );
 }
 
-function allPods(context: Context, owner: Owner, { isListed, most }: OwnerRoom): Piece {
-  return within(
-    podsPiece(context, owner.key, allPodsOf(owner), most, { isListed }),
-    isListed ? {} : roomForPods(context),
-  );
+function allPods(context: Context, owner: Owner, { hasLane, isListed, most }: OwnerRoom): Piece {
+  const pods = podsPiece(context, owner.key, allPodsOf(owner), most, { isListed });
+  return isListed ? pods : padded(within(pods, roomForPods(context)), 0, 0, hasLane ? laneGap : 0);
 }
 
 /** Without room for their boxes, the ReplicaSets are named below the pods, each in the hue of its own. */

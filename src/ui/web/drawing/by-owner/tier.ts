@@ -46,21 +46,21 @@ export function tierPiece(context: OwnerContext, tier: Tier, width: number, isAl
 function corePiece(context: OwnerContext, tier: Tier, width: number, isAlone: boolean): Piece {
   const { chains, owners, pods, sources, wall } = tier;
   const most = width - (wall ? 2 * marginOf(context) : 0);
-  const isListed = hasListedPods(context, tier);
+  const hasSides = sources.length + chains.length > 0;
+  const isListed = hasSides && canListPods(context, tier);
   const gap = context.isTight ? 8 : 14;
-  const isSubject = isAlone && !wall && sources.length + chains.length === 0 && owners.length === 1;
+  const isSubject = isAlone && !wall && !hasSides && owners.length === 1;
   const least = isSubject && pods.total === 0 ? Math.min(most, subjectWidth) : 0;
   const key = `beside ${thingsOfTier(tier)[0]?.key}`;
-  const pieces = owners.map((owner) => ownerPiece(context, owner, { most, least, isListed }));
+  const pieces = owners.map((owner) => ownerPiece(context, owner, { most, least, isListed, hasLane: hasSides }));
   const core = flow([...pieces, podsPiece(context, key, pods, most, { isListed, showsGroup: true })], most, [gap, gap]);
   return wall ? boxPiece(context, wall, core, { isTitleBelow: true }) : core;
 }
 
 /** A few pods whose wires all come from the side stand one below the other, so that each wire is straight and short. */
-function hasListedPods({ level, scene }: OwnerContext, tier: Tier): boolean {
+function canListPods({ level, scene }: OwnerContext, tier: Tier): boolean {
   const keys = allPodsOf(tier).listed.map(({ key }) => key);
   const isCalled =
     tier.services.length > 0 || scene.links.some(({ kind, to }) => kind === 'traffic' && keys.includes(to));
-  const hasSides = tier.sources.length + tier.chains.length > 0;
-  return level.pods === 'names' && keys.length <= mostListed && !isCalled && hasSides;
+  return level.pods === 'names' && keys.length <= mostListed && !isCalled;
 }

@@ -18,7 +18,7 @@ import { flow, loose, type Piece, row, space, text, within } from './piece.ts';
 const stepSize = { width: 30, height: 30 };
 /** Keeps − and + a finger's width apart. */
 const countWidth = 22;
-const buttonGaps = [8, 8] as const;
+const buttonGaps = [6, 8] as const;
 
 /** The thing's own controls, which are small enough for its corner. */
 export function controlsPiece({ controls }: Context, thing: Thing): Piece {
@@ -62,7 +62,7 @@ function awayPiece(control: PictureControl): Piece {
 function labelled(control: Press, name: string): Piece {
   // Voice control finds a button by the words that it shows.
   const touch = { ...buttonOf(control), label: `${name}: ${control.label}` };
-  return button({ kind: 'send', text: name }, { width: widthOf(name, 'title') + 20, height: 28 }, touch);
+  return button({ kind: 'send', text: name }, { width: widthOf(name, 'title') + 12, height: 24 }, touch);
 }
 
 function controlPiece(control: PictureControl): Piece {

@@ -10,11 +10,14 @@ const stub = 9;
 /** @param way  the points of the direct wire @returns the corners of a free way; undefined if the direct one is free, or no other is */
 export function detourOf(way: readonly Point[], from: Shape, to: Shape, shapes: readonly Shape[]): Point[] | undefined {
   const isApart = (shape: Shape) => [from, to].every((end) => !contains(shape, end) && !contains(end, shape));
+  // A wire reaches a pod from above, where the direct one does.
+  const arrival = way.at(-1);
+  const arrivals = to.kind === 'pod' && arrival ? doorsAt(arrival, -1) : doorsOf(to);
   const obstacles = shapes.filter((shape) => shape.kind !== 'text' && shape.kind !== 'pod' && isApart(shape));
   if (isFree(way, obstacles)) return undefined;
   const gaps = obstacles.flatMap(({ width, x }) => [x - clearance, x + width + clearance]);
   const ways = doorsOf(from).flatMap(([start, startY]) =>
-    doorsOf(to).flatMap(([end, endY]) =>
+    arrivals.flatMap(([end, endY]) =>
       [start[0], end[0], ...gaps].map((x): Point[] => [
         start,
         [start[0], startY],
@@ -34,11 +37,11 @@ export function detourOf(way: readonly Point[], from: Shape, to: Shape, shapes: 
 
 /** @returns where a wire may meet the shape, each with the y at which it turns */
 function doorsOf(shape: Rectangle): [Point, number][] {
-  const [top, bottom] = [topOf(shape), bottomOf(shape)];
-  return [stub, clearance].flatMap((gap): [Point, number][] => [
-    [top, top[1] - gap],
-    [bottom, bottom[1] + gap],
-  ]);
+  return [...doorsAt(topOf(shape), -1), ...doorsAt(bottomOf(shape), 1)];
+}
+
+function doorsAt(point: Point, side: -1 | 1): [Point, number][] {
+  return [stub, clearance].map((gap) => [point, point[1] + side * gap]);
 }
 
 function lengthOf(way: readonly Point[]): number {
@@ -52,7 +55,7 @@ function legsOf(way: readonly Point[]): (readonly [Point, Point])[] {
 /** Each leg is straight up, straight across or short, so the rectangle around it stands for it. */
 function isFree(way: readonly Point[], obstacles: readonly Rectangle[]): boolean {
   const overlaps = (a: number, b: number, start: number, length: number) =>
-    Math.max(a, b) > start + 1 && Math.min(a, b) < start + length - 1;
+    Math.max(a, b) > start + 0.5 && Math.min(a, b) < start + length - 0.5;
   return legsOf(way).every(
     ([a, b]) =>
       !obstacles.some(({ height, width, x, y }) => overlaps(a[0], b[0], x, width) && overlaps(a[1], b[1], y, height)),

@@ -47,9 +47,11 @@ export function fitScene(
     return { context, piece, zoom, fits: piece.width <= size.width && piece.height <= size.height };
   };
   const all = scene.notes.filter(({ moment }) => !room.isStory || moment !== 'beat');
-  // Only the first note is worth a poorer level, and not even that one if it only says what the things show.
+  // Only the first note is worth a poorer level, and only for a trouble or a beat that the things do not show. So a repair leaves the picture in its form.
   const first = all.slice(0, 1);
-  const needed = first.filter((note) => note.moment !== 'fact' && thingsThatSay(note, scene).length === 0);
+  const needed = first.filter(
+    (note) => note.moment !== 'fact' && note.moment !== 'mended' && thingsThatSay(note, scene).length === 0,
+  );
   const notesAt = ({ isTight, level }: Choice) =>
     level.pods === 'counts' ? [needed] : [all, first, isTight ? needed : first].filter(isShorter);
   for (const choice of choices)
@@ -57,8 +59,10 @@ export function fitScene(
       const fitted = attempt(choice, notes);
       if (fitted.fits) return fitted;
     }
-  const [withNote, without] = [attempt(poorest, needed), attempt(poorest, [])];
-  return withNote.fits || !without.fits ? withNote : without;
+  const least = attempt(poorest, needed);
+  // A note for which no level has room costs no level.
+  const bare = needed.length > 0 && !least.fits && [...choices, poorest].find((choice) => attempt(choice, []).fits);
+  return bare ? attempt(bare, []) : least;
 }
 
 function isShorter(notes: readonly Note[], index: number, all: readonly (readonly Note[])[]): boolean {

@@ -1,6 +1,7 @@
 /** The wires of a scene's links between the shapes that a layout has placed, and the requests that travel along them. */
 
 import { isFault, type Link } from '../../../pictures/facts/thing.ts';
+import { signOfLink } from '../../../pictures/scene/signs.ts';
 import { glyphs } from '../../../words/health.ts';
 import {
   arrowhead,
@@ -37,13 +38,15 @@ interface Route {
   readonly middle: Point;
   /** The last two points. */
   readonly tip: readonly [Point, Point];
-  /** Set if the path is one curve. */
+  /** Set if the path is one curve, or begins with one. */
   readonly ends?: readonly [Point, Point];
+  /** The path after that curve. */
+  readonly rest?: string;
 }
 
 export const signSize = 16;
 /** A wire that passes below pods keeps this distance. */
-const laneGap = 6;
+export const laneGap = 6;
 /** A wire that passes a node's name keeps this distance. */
 const nameGap = 4;
 
@@ -68,7 +71,7 @@ export function wiringOf({ scene }: Context, shapes: readonly Shape[], links = s
   const latest = scene.trips.at(-1)?.way ?? [];
   const wires = routed.flatMap(({ hue, link, route }): Wire[] => {
     const { from, health, kind, to } = link;
-    const looks = `${isFault(link) ? '' : hue} ${latest.includes(from) && latest.at(-1) === to ? 'latest' : ''}`;
+    const looks = `${isFault(link) || health === 'unknown' ? '' : hue} ${latest.includes(from) && latest.at(-1) === to ? 'latest' : ''}`;
     const wire = {
       key: keyOf(link),
       kind: kind === 'use' ? 'use' : 'request',
@@ -96,13 +99,13 @@ export function wiringOf({ scene }: Context, shapes: readonly Shape[], links = s
     const lostAt = isAnswered ? undefined : last.route.tip[1];
     return [{ key, path, health: isAnswered ? 'good' : 'broken', looks: isAnswered ? last.hue : '', turn: 0, lostAt }];
   });
-  return {
-    wires,
-    flights,
-    signs: routed.flatMap(({ link, route }) =>
-      isFault(link) || link.health === 'unknown' ? signOf(link, route.middle) : [],
-    ),
-  };
+  // Wires that run together at the place of their signs share one.
+  const signed = new Map(
+    routed
+      .filter(({ link }) => signOfLink(link) !== undefined)
+      .map((each) => [`${each.link.health} ${each.route.middle}`, each]),
+  );
+  return { wires, flights, signs: [...signed.values()].flatMap(({ link, route }) => signOf(link, route.middle)) };
 }
 
 function keyOf({ from, kind, to }: Link): string {
@@ -113,7 +116,13 @@ function keyOf({ from, kind, to }: Link): string {
 export function signOf(link: Link, [x, y]: Point): readonly Shape[] {
   const { health, word } = link;
   const face = within(text(glyphs[health], 'code', { tone: health }), { width: signSize, height: signSize });
-  const sign = enclosed(face, { key: keyOf(link), kind: 'capsule', health, looks: 'thing faulty', name: word });
+  const sign = enclosed(face, {
+    key: keyOf(link),
+    kind: 'capsule',
+    health,
+    looks: `thing sign${isFault(link) ? ' faulty' : ''}`,
+    name: word,
+  });
   return placed(sign, [[sign, x - signSize / 2, y - signSize / 2]]).shapes;
 }
 
@@ -148,9 +157,12 @@ function routeOf(from: Shape, to: Shape, shapes: readonly Shape[]): Route | unde
   const isVertical = isStacked && (across < 16 || (isFanned && from.y < to.y));
   if (!isVertical && across <= 0) return undefined;
   const route = (isVertical ? verticalRoute : sidewaysRoute)(from, to, shapes);
-  const way = route.ends && !isPodEnd && detourOf(pointsOfCurve(...route.ends, isVertical), from, to, shapes);
+  const canDetour = !isPodEnd || (isVertical && from.kind !== 'pod' && from.y < to.y);
+  const way = route.ends && canDetour && detourOf(pointsOfCurve(...route.ends, isVertical), from, to, shapes);
   const [before, end] = way ? way.slice(-2) : [];
-  return way && before && end ? { path: pathOf(way, 5), middle: before, tip: [before, end] } : route;
+  if (!way || !before || !end) return route;
+  const path = pathOf(way, 5);
+  return route.rest ? { ...route, path: path + route.rest } : { path, middle: before, tip: [before, end] };
 }
 
 /** Wires leave a card side by side, each on the side of its other end. */
@@ -188,7 +200,14 @@ function routeIntoNode(start: Point, node: Shape, pod: Rectangle, shapes: readon
   const below = heading ? bottomEdge(heading) : node.y;
   const turned: Point = [end[0], Math.min(end[1], below + 2 * laneGap)];
   const turn = end[0] < x ? `L${curve([x, below - laneGap], turned, true).slice(1)}` : '';
-  return { path: `${curve(start, door, true)}${turn}L${end.join(' ')}`, middle: door, tip: [[end[0], node.y], end] };
+  const rest = `${turn}L${end.join(' ')}`;
+  return {
+    path: curve(start, door, true) + rest,
+    middle: door,
+    tip: [[end[0], node.y], end],
+    ends: [start, door],
+    rest,
+  };
 }
 
 function sidewaysRoute(from: Shape, to: Shape, shapes: readonly Shape[]): Route {
@@ -225,7 +244,7 @@ function laneOf(shape: Shape, shapes: readonly Shape[]): number | undefined {
 
 function laneRoute(side: Point, pod: Shape, lane: number, isLeaving: boolean): Route {
   const [x, y] = bottomOf(pod);
-  const turn = side[0] + (side[0] < x ? 14 : -14);
+  const turn = side[0] + (side[0] < x ? 11 : -11);
   const points: Point[] = [side, [turn, side[1]], [turn, lane], [x, lane], [x, y]];
   const way = isLeaving ? points.toReversed() : points;
   const tip = isLeaving
@@ -234,7 +253,7 @@ function laneRoute(side: Point, pod: Shape, lane: number, isLeaving: boolean): R
         [x, lane],
         [x, y],
       ] as const);
-  return { path: pathOf(way), middle: [x + (side[0] < x ? -20 : 20), lane], tip };
+  return { path: pathOf(way), middle: [turn, lane], tip };
 }
 
 function halfway([x, y]: Point, [toX, toY]: Point): Point {
