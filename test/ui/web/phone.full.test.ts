@@ -41,9 +41,11 @@ inBrowser('a replay has one row of buttons, and no label, note or flag is cut', 
     await expect.poll(async () => (await boxOf(learner, '.work > .buttons')).height).toBeLessThan(70);
   }
 
+  const picture = await boxOf(learner, '.cu-room');
   await learner.taps('Omitir la repetición');
   await page.locator('.sc-caption .sc-note').waitFor();
   expect(await cutTexts(learner, '.sc-caption, .sc-note')).toEqual([]);
+  expect(await boxOf(learner, '.cu-room')).toEqual(picture);
 
   await learner.taps('Paso siguiente');
   await learner.taps('403 Forbidden');

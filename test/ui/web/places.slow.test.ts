@@ -4,16 +4,19 @@ import { expect } from 'vitest';
 import { inBrowser, phone, serveWeb, sharedBrowser } from './browser.ts';
 
 const visit = sharedBrowser();
+const lowPhone = { ...phone, viewport: { width: 390, height: 664 } };
 
 for (const [device, options] of [
-  ['a low phone', { ...phone, viewport: { width: 390, height: 664 } }],
+  ['a low phone', lowPhone],
   ['a laptop', {}],
 ] as const)
   inBrowser(`on ${device}, nothing moves within a step, and the tutor speaks only above the prompt`, async () => {
     const learner = await visit(`${await serveWeb()}#lesson=first-look&step=3&lang=es`, options);
     const { page } = learner;
     const places = () =>
-      Promise.all(['.pane', '.sc-room', '.command', '.prompt'].map((part) => page.locator(part).boundingBox()));
+      Promise.all(
+        ['.pane', '.sc-room', '.step', '.command', '.prompt'].map((part) => page.locator(part).boundingBox()),
+      );
     const runs = async (line: string, answer: RegExp | string) => {
       await page.getByRole('textbox').fill(line);
       await learner.press('Enter');
@@ -38,3 +41,14 @@ for (const [device, options] of [
     await page.locator('.prompt .zoom').click();
     await page.locator('.output .verdict', { hasText: 'Pista:' }).waitFor();
   });
+
+inBrowser('on a low phone, a verdict below another remark takes no room from a long question', async () => {
+  const learner = await visit(`${await serveWeb()}#lesson=first-look&step=4&lang=es`, lowPhone);
+  const words = learner.page.locator('.step');
+  await learner.isInLesson();
+  await learner.sees('Un enlace abrió este paso');
+  const before = await words.boundingBox();
+  await learner.page.locator('.option').first().tap();
+  await learner.sees('Esperabas:');
+  expect(await words.boundingBox()).toEqual(before);
+});

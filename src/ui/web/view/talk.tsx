@@ -55,7 +55,7 @@ export function TalkView({ frame, talk }: { readonly frame: Frame; readonly talk
       </FittedText>
       {(output ?? prompt) && (
         <div className="shell">
-          <Output blocks={output} isForRoom={!isLive} />
+          <Output blocks={output} isOnStage isFromStart={!isLive} />
           {prompt && <PromptView prompt={prompt} handled={handled} takesFocus />}
         </div>
       )}

@@ -52,8 +52,10 @@ export function WorkView({
         <PaneView editing={editing} frame={frame} />
         {glance && <GlanceView {...glance} isDisabled={ignoresPresses} />}
         <div className="shell">
-          <Output blocks={output} />
-          <Remarks blocks={[...latest, ...verdicts.map(asRemark)]} />
+          <div className="above-prompt">
+            <Output blocks={output} />
+            <Remarks blocks={[...latest, ...verdicts.map(asRemark)]} isStory={story !== undefined} />
+          </div>
           {story && <CaptionView block={story} />}
           {prompt && (
             <PromptView prompt={prompt} handled={handled} takesFocus={takesFocus}>

@@ -74,6 +74,14 @@ describe.each([['laptop'], ['phone']] as const)('on a %s', (device) => {
     expect(lit.map(({ key }) => key)).toEqual(samples.labels.attention.read);
   });
 
+  it('a selector has its count, and moves nothing', () => {
+    const placesOf = ({ shapes }: Drawing) =>
+      shapes.filter(({ key }) => key !== 'caption').map(({ key, width, x, y }) => [key, x, y, width]);
+    const drawing = drawByOwner(samples.labels, room);
+    expect(textsOf(drawing)).toContain(samples.labels.attention.caption);
+    expect(placesOf(drawing)).toEqual(placesOf(drawByOwner({ ...samples.labels, attention: noAttention }, room)));
+  });
+
   it('a value is drawn in its ConfigMap, and an old one in the pod that copied it', () => {
     const texts = textsOf(drawByOwner(samples.configMap, room)).join('\n');
     expect(texts).toMatch(/SPECIAL=brownie/);

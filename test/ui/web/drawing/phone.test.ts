@@ -27,7 +27,7 @@ const deployment = owner('Deployment', 'web', []);
 const firstLook = website(undefined, { objects: [deployment], isClosed: true });
 
 test('a website has its Deployment and the names of its pods', () => {
-  expect(textsOf(drawByNode(firstLook, room))).toEqual(expect.arrayContaining(['Deployment', 'j424v']));
+  expect(textsOf(drawByNode(firstLook, room))).toEqual(expect.arrayContaining(['Deployment', '…j424v']));
 });
 
 test('the note of a repair moves nothing', () => {
@@ -41,7 +41,7 @@ test('the fourth node takes the room for its taint from the others', () => {
   const details = [detail('taint', 'taint', 'node-role.kubernetes.io/control-plane')];
   const scene = website([[web('aaaaa')], [web('bbbbb')], [web('ccccc')]], { visitors: [], entrances: [] });
   const drawing = drawByNode({ ...scene, nodes: [...scene.nodes, node('cp-1', [], { details })] }, room);
-  expect(textsOf(drawing)).toEqual(expect.arrayContaining(['…control-plane', 'aaaaa']));
+  expect(textsOf(drawing)).toEqual(expect.arrayContaining(['…control-plane', '…aaaaa']));
 });
 
 test('a rollout with three buttons names both ReplicaSets', () => {

@@ -56,7 +56,7 @@ function linePiece(context: OwnerContext, owner: Owner, most: number): Piece {
   // Pods that would take several short rows get the whole width.
   const whole = line.height > 60 ? stack([pods(most - 14), row([title, corner], 16)], 4) : line;
   const narrow = stack([title, row([pods(Math.max(leastPodsWidth, title.width)), corner], 8)], 0);
-  const names = tiers === 'across' && context.level.pods !== 'counts' ? innerNames(context, owner, most - 14) : nothing;
+  const names = tiers === 'across' && context.level.pods !== 'counts' ? innerNames(context, owner, most - 44) : nothing;
   return enclosed(
     padded(stack([tiers === 'layers' ? narrow : whole, names], 0), 7, 3),
     outlineOf(context, owner, 'card'),

@@ -124,10 +124,10 @@ function detailPiece(context: Context, detail: Detail, { alignment, isFirstOfKin
 function tagPiece({ scene }: Context, { health = 'unrevealed' }: Detail, pair: string, sign: string): Piece {
   const isPicked = scene.attention.picked.includes(pair);
   const label = text(sign + pair, 'code');
-  // The point of the tag is on its left.
-  const size = { width: label.width + 17, height: 18 };
+  // The point of the tag is on its left. A sign stands in it, so that the tag keeps its size.
+  const size = { width: text(pair, 'code').width + 17, height: 18 };
   const looks = isPicked ? 'picked' : scene.attention.picked.length > 0 ? 'passed-over' : health;
-  return onChip(placed(size, [[label, 11, 1.5]]), 'tag', looks);
+  return onChip(placed(size, [[label, sign === '' ? 11 : 3, 1.5]]), 'tag', looks);
 }
 
 /** What is reserved and not in use is faint. */

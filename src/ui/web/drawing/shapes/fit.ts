@@ -7,8 +7,8 @@ import type { Drawing, Size } from '../../frame/drawing.ts';
 import type { DrawingRoom } from '../room.ts';
 import type { Context } from './context.ts';
 import { buttonsLeftOut } from './controls.ts';
-import { notePiece, withNotesBeside } from './notes.ts';
-import { flow, loose, type Piece, paragraph, stack, within } from './piece.ts';
+import { notePiece, withCaption, withNotesBeside } from './notes.ts';
+import { flow, type Piece, stack, within } from './piece.ts';
 
 /** Arranges the things in about `room`, whose height may be infinite. It may return a larger piece, and then gets a poorer level. */
 export type Layout = (context: Context, room: Size) => Piece;
@@ -43,7 +43,7 @@ export function fitScene(
   const attempt = ({ isTight, level, zoom }: Choice, notes: readonly Note[]) => {
     const context = { scene, controls, level, isTight };
     const size = { width: Math.floor(width / zoom), height: Math.floor(height / zoom) };
-    const piece = withNotes(scene, context, size, layout, notes);
+    const piece = withCaption(context, withNotes(scene, context, size, layout, notes));
     return { context, piece, zoom, fits: piece.width <= size.width && piece.height <= size.height };
   };
   const all = scene.notes.filter(({ moment }) => !room.isStory || moment !== 'beat');
@@ -108,15 +108,9 @@ function withButtons(context: Context, size: Size, layout: Layout): Piece {
   return stack([lower, buttonsLeftOut(context, lower, size.width)], gap);
 }
 
-/** The caption stands above the picture. Notes without a place next to their things stand below it. */
+/** Notes without a place next to their things stand below it. */
 function withNotes(scene: ClusterScene, context: Context, size: Size, layout: Layout, notes: readonly Note[]): Piece {
-  const caption = loose(
-    'caption',
-    paragraph(scene.attention.caption, 'mono', { most: size.width, tone: 'working', looks: 'strong' }, 0.5),
-  );
-  const above = caption.height > 0 ? caption.height + gap : 0;
-  const pictureIn = (height: number) =>
-    stack([caption, withButtons(context, { ...size, height: height - above }, layout)], gap);
+  const pictureIn = (height: number) => withButtons(context, { ...size, height }, layout);
   const filled = (piece: Piece) => within(piece, { ...size, height: Number.isFinite(size.height) ? size.height : 0 });
   const picture = pictureIn(size.height);
   if (notes.length === 0 || picture.width > size.width || picture.height > size.height) return filled(picture);

@@ -5,7 +5,7 @@ import { signOfNote } from '../../../pictures/scene/signs.ts';
 import { contains, type Rectangle, type Shape, type Size } from '../../frame/drawing.ts';
 import { pageSceneWords } from '../../words/scene-words.ts';
 import type { Context } from './context.ts';
-import { enclosed, nothing, type Piece, type Placed, padded, paragraph, placed, stack } from './piece.ts';
+import { enclosed, loose, nothing, type Piece, type Placed, padded, paragraph, placed, stack } from './piece.ts';
 import { shapeAt } from './wires.ts';
 
 const gap = 8;
@@ -52,6 +52,25 @@ export function withNotesBeside(context: Context, picture: Piece, notes: readonl
     return false;
   });
   return [placed(picture, parts), left];
+}
+
+/** A command that only reads moves nothing. So its caption stands above the things or in a corner, and only where that room is free. */
+export function withCaption({ scene }: Context, picture: Piece): Piece {
+  if (scene.attention.caption === '') return picture;
+  const options = { most: picture.width, tone: 'working', looks: 'strong' } as const;
+  const caption = loose('caption', paragraph(scene.attention.caption, 'mono', options, 0.5));
+  const { height, width } = caption;
+  const [right, bottom] = [picture.width - width, picture.height - height];
+  const above = Math.max(0, Math.min(...picture.shapes.map(({ y }) => y)) - height - gap);
+  const taken = picture.shapes.filter(({ kind }) => kind !== 'box');
+  const place = [above, bottom]
+    .flatMap((y) => [right / 2, 0, right].map((x) => ({ x, y, width, height })))
+    .find((each) => isFree(each, picture, taken));
+  if (!place) return picture;
+  return placed(picture, [
+    [picture, 0, 0],
+    [caption, place.x, place.y],
+  ]);
 }
 
 function placesAround({ height, kind, width, x, y }: Shape, size: Size): Rectangle[] {

@@ -46,12 +46,14 @@ function podPiece(context: Context, pod: Pod, { isListed = false, showsGroup = f
   const { group, lifecycle, name, revision } = pod;
   const size = tiles[formOf(context)];
   const hasName = context.level.pods === 'names';
-  const isNameInside = hasName && widthOf(name, 'code') <= size.width - 4;
-  const face = within(facePiece(context, pod, isNameInside), size);
+  // A name that leaves out its workload is not one that kubectl knows, and shows that.
+  const shortName = group === '' || name === '' ? name : `…${name}`;
+  const isNameInside = hasName && widthOf(shortName, 'code') <= size.width - 4;
+  const face = within(facePiece(context, pod, isNameInside ? shortName : ''), size);
   const [most, alignment] = isListed
     ? [context.isTight ? 140 : 230, 0 as const]
     : [captionWidth(context, pod), 0.5 as const];
-  const names = [showsGroup ? group : '', isNameInside ? '' : name].filter(Boolean).join('-');
+  const names = [showsGroup ? group : '', isNameInside ? '' : shortName].filter(Boolean).join('-');
   const caption = hasName
     ? stack(
         [
@@ -98,8 +100,8 @@ function withoutRepetition({ scene }: Context, pod: Pod, standsAlone: boolean): 
 }
 
 /** The hexagon has two lines: the revision or the sign, and the name. */
-function facePiece(context: Context, pod: Pod, hasName: boolean): Piece {
-  const { lifecycle, name, revision } = pod;
+function facePiece(context: Context, pod: Pod, name: string): Piece {
+  const { lifecycle, revision } = pod;
   const pods = formOf(context);
   const font = pods === 'large' ? 'large' : 'title';
   const isRevised = revision?.hue !== undefined && !isFault(pod) && lifecycle !== 'wanted';
@@ -108,7 +110,7 @@ function facePiece(context: Context, pod: Pod, hasName: boolean): Piece {
     each.revision?.hue === undefined || widthOf(each.revision.name, font) <= tiles[pods].width - 10;
   const isNamed = isRevised && [pod, ...(context.comparedPods ?? [])].every(fits);
   const mark = isNamed ? revision.name : isRevised ? revision.sign : signOf(pod);
-  return stack([text(mark, font, { looks: 'face' }), hasName ? text(name, 'code', { looks: 'face' }) : nothing], -2);
+  return stack([text(mark, font, { looks: 'face' }), text(name, 'code', { looks: 'face' })], -2);
 }
 
 /** A solid hexagon is the sign of a pod that is well, and a faint one the sign of a pod that is only wanted. */

@@ -11,10 +11,12 @@ import { useWholeLines } from './use-whole-lines.ts';
 /** The style sheet keeps the pane at its end, where `scrollTop` is 0, while output arrives. */
 export const Output = memo(function Output({
   blocks = [],
-  isForRoom = false,
+  isOnStage = false,
+  isFromStart = false,
 }: {
   readonly blocks: readonly OutputBlock[] | undefined;
-  readonly isForRoom?: boolean;
+  readonly isOnStage?: boolean;
+  readonly isFromStart?: boolean;
 }) {
   const words = useWords();
   const pane = useRef<HTMLDivElement>(null);
@@ -23,12 +25,21 @@ export const Output = memo(function Output({
   useLayoutEffect(() => {
     if (count > 0) pane.current?.scrollTo(0, 0);
   }, [count]);
+  // On the stage, the shell is as high as the last command and what followed it.
+  useLayoutEffect(() => {
+    if (!isOnStage) return;
+    const printed = pane.current?.firstElementChild;
+    const command = blocks.findLastIndex((block) => block.command !== undefined);
+    const top = printed?.children[Math.max(0, command)]?.getBoundingClientRect().top;
+    const height = printed && top !== undefined ? printed.getBoundingClientRect().bottom - top : 0;
+    pane.current?.parentElement?.style.setProperty('--latest', `${height}px`);
+  }, [blocks, isOnStage]);
   // An audience reads a long output from its beginning.
   useLayoutEffect(() => {
     const last = pane.current?.querySelector('.printed:last-child');
-    if (pane.current && last && isForRoom && blocks.length > 0)
+    if (pane.current && last && isFromStart && blocks.length > 0)
       pane.current.scrollTo(0, Math.min(0, pane.current.clientHeight - last.clientHeight - 20));
-  }, [blocks, isForRoom]);
+  }, [blocks, isFromStart]);
   return (
     <div ref={pane} className="output" role="log" aria-label={words.output} tabIndex={0}>
       <div>
@@ -40,18 +51,22 @@ export const Output = memo(function Output({
   );
 });
 
-/** The box is always there, so that a screen reader announces what comes into it. A new remark is read from its beginning. */
-export function Remarks({ blocks }: { readonly blocks: readonly OutputBlock[] }) {
+/**
+ * The box is always there, so that a screen reader announces what comes into it. A new remark is read from its beginning.
+ * @param isStory  the last remark is the sentence of a hop, which matters more than the heading before it
+ */
+export function Remarks({ blocks, isStory }: { readonly blocks: readonly OutputBlock[]; readonly isStory: boolean }) {
   const box = useRef<HTMLDivElement>(null);
   useWholeLines(box);
   const said = useRef<readonly string[]>([]);
   useLayoutEffect(() => {
     const texts = blocks.map(({ note }) => textOf(note?.text ?? []));
-    const firstNew = box.current?.children[texts.findIndex((text) => !said.current.includes(text))];
+    const isNew = (text: string) => !said.current.includes(text);
+    const shown = box.current?.children[isStory ? texts.findLastIndex(isNew) : texts.findIndex(isNew)];
     said.current = texts;
-    if (box.current && firstNew)
-      box.current.scrollBy(0, firstNew.getBoundingClientRect().top - box.current.getBoundingClientRect().top - 4);
-  }, [blocks]);
+    if (box.current && shown)
+      box.current.scrollBy(0, shown.getBoundingClientRect().top - box.current.getBoundingClientRect().top - 4);
+  }, [blocks, isStory]);
   return (
     <div ref={box} className="remarks" role="status" tabIndex={blocks.length > 0 ? 0 : undefined}>
       {blocks.map((block, index) => (

@@ -158,12 +158,7 @@ const ShapeView = memo(
           <ChipView key={index} {...chip} />
         ))}
         {labels.map((label, index) => (
-          <LabelView
-            key={index}
-            {...label}
-            isInside={label.y < height && label.x > 0}
-            isHidden={action !== undefined}
-          />
+          <LabelView key={index} {...label} isHidden={action !== undefined} />
         ))}
         {name && <title>{name}</title>}
         {action && <Target action={action} name={name} width={width} height={height} />}
@@ -176,18 +171,8 @@ const ShapeView = memo(
   (before, after) => before.look === after.look,
 );
 
-function LabelView({
-  anchor,
-  font,
-  isHidden,
-  isInside,
-  looks = '',
-  text,
-  tone,
-  x,
-  y,
-}: Label & { readonly isHidden: boolean; readonly isInside: boolean }) {
-  const className = `${font}${tone ? ` toned ${tone}` : ''}${isInside ? ' inside' : ''} ${looks}`;
+function LabelView({ anchor, font, isHidden, looks = '', text, tone, x, y }: Label & { readonly isHidden: boolean }) {
+  const className = `${font}${tone ? ` toned ${tone}` : ''} ${looks}`;
   return (
     <text className={className} x={x} y={y} textAnchor={anchor} aria-hidden={isHidden || undefined}>
       {text}
