@@ -16,6 +16,7 @@ import {
   tier,
   visitor,
 } from '../../pictures/scene/samples.ts';
+import { crossingsOf } from './crossings.ts';
 
 const rooms = {
   laptop: { width: 858, height: 541 },
@@ -71,6 +72,14 @@ describe.each([['laptop'], ['phone']] as const)('on a %s', (device) => {
     expect(textsOf(drawing)).toEqual(expect.arrayContaining(['✓ app=web', '✓ env=prod', 'env=test']));
     const lit = drawing.shapes.filter(({ looks }) => looks.split(' ').includes('read'));
     expect(lit.map(({ key }) => key)).toEqual(samples.labels.attention.read);
+  });
+
+  it('a selector has its count, and moves nothing', () => {
+    const placesOf = ({ shapes }: Drawing) =>
+      shapes.filter(({ key }) => key !== 'caption').map(({ key, width, x, y }) => [key, x, y, width]);
+    const drawing = drawByOwner(samples.labels, room);
+    expect(textsOf(drawing)).toContain(samples.labels.attention.caption);
+    expect(placesOf(drawing)).toEqual(placesOf(drawByOwner({ ...samples.labels, attention: noAttention }, room)));
   });
 
   it('a value is drawn in its ConfigMap, and an old one in the pod that copied it', () => {
@@ -174,22 +183,7 @@ it('no wire passes behind a card that it does not touch', () => {
     names,
     names.slice(1).map((_, index) => [0, index + 1] as const),
   );
-  const cards = drawing.shapes.filter(({ kind }) => kind === 'card' || kind === 'capsule');
-  const crossings = drawing.wires.flatMap(({ key = '', kind, path }) => {
-    const corners = [...path.matchAll(/([\d.-]+) ([\d.-]+)/g)].map(([, x, y]) => ({ x: Number(x), y: Number(y) }));
-    const legs = corners.slice(1).map(({ x, y }, at) => {
-      const { x: fromX, y: fromY } = corners[at]!;
-      return {
-        x: Math.min(x, fromX),
-        y: Math.min(y, fromY),
-        width: Math.abs(x - fromX) + 1,
-        height: Math.abs(y - fromY) + 1,
-      };
-    });
-    const others = cards.filter((card) => kind === 'request' && !key.includes(card.key));
-    return others.filter((card) => legs.some((leg) => overlap(leg, card))).map((card) => `${key} behind ${card.key}`);
-  });
-  expect(crossings).toEqual([]);
+  expect(crossingsOf(drawing)).toEqual([]);
 });
 
 it('a call to the tier after the next passes above the Service between them', () => {
