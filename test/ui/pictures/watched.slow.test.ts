@@ -1,7 +1,9 @@
 /** Plays the course, and lets time pass in each step. The scene that was kept must be the one that would be made anew. */
+
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { SECOND } from '../../../src/sim/lib/units.ts';
 import { DrawingMemo } from '../../../src/ui/pictures/drawing-memo.ts';
+import type { WorldProvider } from '../../../src/ui/tutor/live-cluster/provider.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
 import { sweep } from '../../support/sweep.ts';
 import { openTutor } from '../ink/open-tutor.ts';
@@ -11,7 +13,7 @@ const IN_CI = ['first-service'];
 const pauses = [...Array(14).fill(1), 20, 40, 50];
 
 /** The next step runs the other commands. */
-const endsSoon = (line) =>
+const endsSoon = (line: string) =>
   /^(curl|kubectl (apply|create|exec|get|label|scale|set)) /.test(line) && !/ (-it|-w|--watch)\b|\n/.test(line);
 
 for (const lesson of sweep(
@@ -35,8 +37,8 @@ for (const lesson of sweep(
     await played.settled();
     const { read } = DrawingMemo.prototype;
     for (const { id } of lesson.steps.slice(0, -1)) {
-      for (const line of played.app.model().lesson.commands) if (endsSoon(line)) await played.run(line);
-      const { cluster } = played.tutor;
+      for (const line of played.app.model().lesson!.commands) if (endsSoon(line)) await played.run(line);
+      const cluster = played.tutor.cluster as WorldProvider;
       cluster.slowly.stop();
       for (const [index, seconds] of pauses.entries()) {
         cluster.scene('en');

@@ -378,8 +378,12 @@ inBrowser(
     const adviceAfterReload = async () => {
       await learner.page.reload();
       await expect.poll(hasAsked, { timeout: 60_000 }).toBe(true);
+      // The advice is a remark, which the next line takes away.
+      await learner.isInLesson();
+      await learner.page.waitForTimeout(3_000);
+      const screen = await learner.screen();
       await learner.enters('echo $((6 * 7 + 1000))');
-      const screen = await learner.sees('1042');
+      await learner.sees('1042');
       await learner.enters('clear');
       await expect.poll(learner.screen).not.toContain('1042');
       return screen.includes('choose “Export progress” in the menu');

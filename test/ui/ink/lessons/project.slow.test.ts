@@ -154,7 +154,7 @@ describe('a learner plays my-scheduler', VARIATION, () => {
 
   test("the starter runs in the scheduler's place, and `output` counts a repeated line", async () => {
     await app.run('sleep 4; clear');
-    expect(app.screen()).toContain('( scheduler.sh ○ ) ( controllers )');
+    expect(app.screen()).toContain('( scheduler.sh ○ 1 pod ) ( controllers )');
     expect(app.screen()).not.toMatch(/not running|✗/);
     await app.run('output');
     expect(app.screen()).toMatch(/· started\n.*│ web has no node \(×\d+\)/);
@@ -164,7 +164,7 @@ describe('a learner plays my-scheduler', VARIATION, () => {
     await app.run("next; echo 'while true; do echo; done' > scheduler.sh; clear");
     await app.run('sleep 1');
     await app.sees(/scheduler\.sh was stopped, because/);
-    await app.sees('✗ scheduler.sh stopped');
+    await app.sees(/\( ✗ scheduler\.sh[\s\S]*✗ stopped/);
     await app.run('solution use');
     await app.sees('scheduler.sh was started anew in your cluster.');
   });

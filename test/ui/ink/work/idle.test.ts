@@ -1,8 +1,10 @@
 /** An idle second builds no scene and no layout, and what changes with time alone still reaches the screen. */
+
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { mountApp } from '../../../../src/ui/ink/mount.tsx';
 import { workLayout } from '../../../../src/ui/ink/work/work-layout.ts';
 import { DrawingMemo } from '../../../../src/ui/pictures/drawing-memo.ts';
+import type { TutorOpening } from '../../../../src/ui/tutor/app/set-up.ts';
 import { startClock } from '../../../../src/ui/tutor/app/start.ts';
 import { openTutor } from '../open-tutor.ts';
 
@@ -12,14 +14,19 @@ afterEach(() => {
 });
 
 /** Opens a tutor at 1× on a terminal, and counts its work while fake seconds pass. */
-async function openCounted(opening, lines = []) {
+async function openCounted(opening: TutorOpening, lines: readonly string[] = []) {
   const played = await openTutor(1, 'en', opening);
   await played.settled();
   for (const line of lines) await played.run(line);
   played.close();
   let [scenes, written] = [0, ''];
   const { read } = DrawingMemo.prototype;
-  vi.spyOn(DrawingMemo.prototype, 'read').mockImplementation(function (world, inputs, make) {
+  vi.spyOn(DrawingMemo.prototype, 'read').mockImplementation(function (
+    this: DrawingMemo<unknown>,
+    world,
+    inputs,
+    make,
+  ) {
     return read.call(this, world, inputs, () => {
       scenes++;
       return make();
@@ -30,12 +37,14 @@ async function openCounted(opening, lines = []) {
   const realMs = performance.now();
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'setTimeout', 'clearTimeout', 'performance'] });
   vi.advanceTimersByTime(realMs);
-  const write = (text) => {
+  const write = (text: string) => {
     written += text;
   };
-  onTestFinished(mountApp({ width: 80, height: 24, write }, played.app, expect.unreachable).close);
+  onTestFinished(
+    mountApp({ width: 80, height: 24, write }, played.app, (bug) => expect.unreachable(String(bug))).close,
+  );
   onTestFinished(startClock(played.tutor));
-  return async (seconds) => {
+  return async (seconds: number) => {
     const layouts = new Set([workLayout(played.app.model())]);
     const before = played.tutor.cluster.second;
     [scenes, written] = [0, ''];

@@ -13,6 +13,11 @@ export function endsBetween({ links }: ByNodeScene, from: Thing, to: Thing): boo
   return links.some((link) => link.from === from.key && link.to === to.key && link.health === 'broken');
 }
 
+/** Whether it is still secret where the requests of the one go. */
+export function isUnknownBetween({ links }: ByNodeScene, from: Thing, to: Thing): boolean {
+  return links.some((link) => link.from === from.key && link.to === to.key && link.health === 'unknown');
+}
+
 /** The pod that a visitor calls by its address or through a port-forward. No arrow then leads from that visitor to a Service. */
 export function podCalledBy({ links, nodes }: ByNodeScene, visitor: Thing | undefined): Thing | undefined {
   const called = links.filter(({ from, kind }) => kind === 'traffic' && from === visitor?.key).map(({ to }) => to);

@@ -26,7 +26,7 @@ export function presentControls(model: ViewModel): readonly PictureControl[] {
   return hasControls(model) ? cluster.controls(state.language, state.overlays.includes('map')) : none;
 }
 
-/** A picture of the past cannot be changed, and a control would give away the cause of a secret task. A last message stands alone. */
+/** A picture of the past cannot be changed, and a control would give away the cause of a secret task. */
 function hasControls({ cluster, lesson, policy }: ViewModel): boolean {
-  return policy.hasControls && !lesson?.isSecret && !lesson?.endPage && cluster.history.lookingAtUs === undefined;
+  return policy.hasControls && !lesson?.isSecret && cluster.history.lookingAtUs === undefined;
 }

@@ -1,7 +1,7 @@
 /** The top row in usual print: the visitor, what it calls, and the wires from there to the nodes. */
 
 import { isTrouble, type NodeBox, type Thing, unrevealed } from '../../../../pictures/facts/thing.ts';
-import { endsBetween, podCalledBy, wiresOf } from '../../../../pictures/scene/by-node/links.ts';
+import { endsBetween, isUnknownBetween, podCalledBy, wiresOf } from '../../../../pictures/scene/by-node/links.ts';
 import { signOfLink } from '../../../../pictures/scene/signs.ts';
 import { glyphs } from '../../../../words/health.ts';
 import type { Point } from '../../../canvas.ts';
@@ -38,6 +38,7 @@ function arrowBetween(from: Thing | undefined, to: Thing | undefined, { scene }:
   if (from.shape === 'route' && !isLinked) return [span('  ')];
   const pod = from.shape === 'visitor' && !isLinked ? podCalledBy(scene, from) : undefined;
   if (pod) return [span('─▸ ', 'border'), span(`${pod.name}  `)];
+  if (isUnknownBetween(scene, from, to)) return [span('?▸', 'dim')];
   return [endsBetween(scene, from, to) ? span('╌✗', 'bad') : span('─▸', 'border')];
 }
 

@@ -73,7 +73,8 @@ export function focusOf(run: LessonPlay, language: Language, endPage?: EndPage):
     firstPicture: lesson.picture,
     earlierEntries: lesson.steps.slice(0, stepIndex).flatMap((_, index) => pictureAt(lesson, index)),
     laterParts: laterPartsAt(lesson, stepIndex),
-    controls: controlsOfStep(lesson, stepIndex),
+    // The last pages have only the controls that their own step lists.
+    controls: endPage ? (lesson.steps[stepIndex]?.controls ?? []) : controlsOfStep(lesson, stepIndex),
     isSecret,
     // The goals and the marks were found in the lesson's own cluster.
     goals: run.timeline.isAway || isBetOnMechanism(run) ? {} : state.goals,
