@@ -215,7 +215,7 @@ test('among several workloads, a pod without room for its whole name keeps that 
 test('a secret way from an Ingress to its Service is a question mark, and a known one takes the same room', () => {
   const [route, service] = [thing('route', 'Ingress', 'shop'), thing('service', 'Service', 'web')];
   const wayWith = (health: 'good' | 'unknown') =>
-    drawn(machines({ entrances: [[route, service]], links: [{ ...link(route.key, service.key), health }] }), 7);
+    drawn(machines({ entrances: [[route, service]], links: [{ ...link('traffic', route, service), health }] }), 7);
   expect(wayWith('unknown')).toContain('( Ingress shop ) ?▸ ( Service web )');
   expect(wayWith('unknown').replace('?▸', '─▸')).toBe(wayWith('good'));
 });
