@@ -8,7 +8,7 @@ import {
 } from '../../../pictures/controls/control.ts';
 import type { Row } from '../../rows.ts';
 import type { Theme } from '../../theme.ts';
-import { type Phrase, paintPhrase, type Span, separated, span, widthOf } from './phrase.ts';
+import { isEmpty, type Phrase, paintPhrase, type Span, separated, span, widthOf } from './phrase.ts';
 
 /**
  * `[add a pod] [remove one] [delete …bv8tx] [power off node-1]`: the replicas, and then the others in their order. Of those that every pod has, only the first pod's are there.
@@ -19,16 +19,23 @@ export function controlsRow(controls: readonly PictureControl[], width: number, 
     (a, b) => Number(b.kind === 'replicas') - Number(a.kind === 'replicas'),
   );
   const namesWorkloads = offered.filter(({ kind }) => kind === 'replicas').length > 1;
-  const rankOf = (control: PictureControl) =>
-    control.kind === 'switch' && !control.isOn
-      ? -1
-      : offered.filter((other) => sortOf(other) === sortOf(control)).indexOf(control);
-  const rowOf = (kept: readonly PictureControl[]) =>
-    separated(offered.filter((each) => kept.includes(each)).map((each) => verbsOf(each, namesWorkloads)));
-  const kept: PictureControl[] = [];
-  for (const control of offered.toSorted((a, b) => rankOf(a) - rankOf(b)))
-    if (widthOf(rowOf([...kept, control])) <= width) kept.push(control);
-  return paintPhrase(rowOf(kept), theme);
+  const counts = new Map<ReturnType<typeof sortOf>, number>();
+  const ranked = offered.map((control) => {
+    const place = counts.get(sortOf(control)) ?? 0;
+    counts.set(sortOf(control), place + 1);
+    return { control, rank: control.kind === 'switch' && !control.isOn ? -1 : place };
+  });
+  const kept = new Map<PictureControl, Phrase>();
+  // A space stands between two verbs, and none before the first.
+  let room = width + 1;
+  for (const { control } of ranked.sort((a, b) => a.rank - b.rank)) {
+    const verbs = verbsOf(control, namesWorkloads);
+    const needed = isEmpty(verbs) ? 0 : widthOf(verbs) + 1;
+    if (needed > room) continue;
+    kept.set(control, verbs);
+    room -= needed;
+  }
+  return paintPhrase(separated(offered.map((control) => kept.get(control) ?? [])), theme);
 }
 
 /** The switches of machines are one sort, and those of programs another. Each labelled button is a sort of its own. */

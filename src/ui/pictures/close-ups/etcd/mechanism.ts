@@ -1,6 +1,5 @@
 import { type EtcdCluster, etcdClusterOf } from '../../../../sim/cluster/observe/close-ups/etcd-members.ts';
 import { lastWatchedRevision, userWritesIn } from '../../../../sim/cluster/observe/close-ups/etcd-writes.ts';
-import { memoizeLast } from '../../../../sim/lib/memoize-last.ts';
 import type { PictureControl } from '../../controls/control.ts';
 import type { Mechanism } from '../../mechanism/mechanism.ts';
 import { hasEntry, namesOfEntries } from '../../subject/entries.ts';
@@ -39,14 +38,12 @@ export function controlsOfEtcd(subject: Subject): PictureControl[] {
   return cluster ? etcdControls(cluster, subject, words) : [];
 }
 
-const lastControlPlane = memoizeLast<string[]>();
-
 function viewerOf(subject: Subject): Viewer {
   const { world, language, entries, focus } = subject;
   const { state } = world.kernel;
   const words = etcdWords[language];
   const named = namesOfEntries(entries, 'machine');
-  const hosts = named.length > 0 ? named : lastControlPlane([world.spec], () => hostsOf(world, 'controlPlane'));
+  const hosts = named.length > 0 ? named : hostsOf(world, 'controlPlane');
   const writes = () => userWritesIn(world.inputs, writesShown).filter(({ atUs }) => atUs >= (focus?.beganAtUs ?? 0));
   return {
     state,

@@ -6,6 +6,7 @@ import { memoryOf } from '../../../../sim/cluster/observe/processes.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { Pod as ApiPod } from '../../../../sim/k8s/api/types.ts';
 import { podView } from '../../../cluster/cluster-view.ts';
+import { MomentMemo } from '../../subject/moment-memo.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { isRecent, isYounger, patienceSeconds } from '../ages.ts';
 import { broken, emptyPlace, good, warning, working } from '../thing.ts';
@@ -88,7 +89,16 @@ function hasFirstProcess({ kernel }: World, { metadata, spec }: ApiPod): boolean
 }
 
 /** Whether the node's kubelet runs and reaches the API, so that the status of its pods is at most a moment old. */
-export function isReporting({ kernel }: World, node: string): boolean {
-  const process = kernel.state.processes.get(`${node}/kubelet`);
-  return process?.paused === false && memoryOf(process, 'kubelet')?.leaseFailures === 0;
+export function isReporting(world: World, node: string): boolean {
+  return presentReporters.read(world, '', () => reportersOf(world)).has(node);
+}
+
+const presentReporters = new MomentMemo<'', ReadonlySet<string>>();
+
+function reportersOf({ kernel: { state } }: World): Set<string> {
+  const reports = (node: string) => {
+    const process = state.processes.get(`${node}/kubelet`);
+    return process?.paused === false && memoryOf(process, 'kubelet')?.leaseFailures === 0;
+  };
+  return new Set([...state.hosts.keys()].filter(reports));
 }
