@@ -12,6 +12,7 @@ import { stateWords } from '../../../src/ui/cluster/describe/state-words.ts';
 import type { ClusterView } from '../../../src/ui/cluster/parts-view.ts';
 import { withStandIns } from '../../../src/ui/cluster/stand-ins.ts';
 import { DrawingMemo } from '../../../src/ui/pictures/drawing-memo.ts';
+import { watched } from '../../../src/ui/pictures/watched.ts';
 
 test.each([
   [{ state: 'leader' }, false, true, 'off off'],
@@ -175,12 +176,19 @@ test.each([
   expect([sender, receiver, message.text]).toEqual(expected);
 });
 
-test('a drawing is made again in the next second, and stays the same object while it looks the same', () => {
-  const [memo, kernel] = [new DrawingMemo<string[]>(), { trace: { notableCount: 0 } }];
-  const read = (now: number, drawing: string) =>
-    memo.read({ kernel, now, inputCount: 0 } as never, [], () => [drawing]);
+test('a drawing is made again in the second after a watched value has changed, and stays the same object while it looks the same', () => {
+  const memo = new DrawingMemo<string[]>();
+  const world = { kernel: { trace: { notableCount: 0 } }, now: 0, inputCount: 0 };
+  let [value, makings] = ['a', 0];
+  const read = (now: number, newValue: string) => {
+    [world.now, value] = [now, newValue];
+    return memo.read(world as never, [], () => {
+      makings++;
+      return [watched(world as never, () => value).toLowerCase()];
+    });
+  };
   const first = read(0, 'a');
-  expect(read(999_999, 'b')).toBe(first);
-  expect(read(1_000_000, 'a')).toBe(first);
-  expect(read(2_000_000, 'b')).toEqual(['b']);
+  expect([read(1_000_000, 'a'), read(1_999_999, 'b'), makings]).toEqual([first, first, 1]);
+  expect(read(2_000_000, 'A')).toBe(first);
+  expect([read(3_000_000, 'b'), makings]).toEqual([['b'], 3]);
 });

@@ -48,8 +48,8 @@ inBrowser('words select the tabs, and a command changes the view that is shown b
   await page.getByRole('cell', { name: 'PATCH deployments default/web scale' }).waitFor();
   await learner.press('Escape');
   await isOn(learner, 'X-ray');
-  await learner.press('Shift+Tab');
-  await learner.press('Shift+Tab');
+  // The remark and the output lie between the prompt and the view.
+  for (let stop = 0; stop < 3; stop++) await learner.press('Shift+Tab');
   await learner.press('ArrowRight');
   await expect.poll(() => page.locator('.view > .tabs .primary').innerText()).not.toBe('YAML');
   await learner.enters('timeline');

@@ -79,7 +79,7 @@ test('a landed message is shown for two simulated seconds, in the same view', ()
   expect(traffic.view(0).flying).toEqual([]);
 });
 
-test('at full speed a connection glows for 600 ms, and for a heartbeat only after 2.5 s without news', () => {
+test('at full speed a connection glows for 600 ms, and never for a heartbeat', () => {
   const { traffic, world } = open(vote(1, 'b'), heartbeat(2, 'c'), heartbeat(3, 'c'));
   const busyAfter = (ms: number, untilUs: number) => {
     vi.advanceTimersByTime(ms);
@@ -88,7 +88,7 @@ test('at full speed a connection glows for 600 ms, and for a heartbeat only afte
     return [...traffic.view(1).busy].join();
   };
   const seen = [busyAfter(0, 1), busyAfter(600, 1), busyAfter(1, 1), busyAfter(1_898, 2), busyAfter(1, 3)];
-  expect(seen).toEqual(['a/etcd>b/etcd', 'a/etcd>b/etcd', '', '', 'a/etcd>c/etcd']);
+  expect(seen).toEqual(['a/etcd>b/etcd', 'a/etcd>b/etcd', '', '', '']);
 });
 
 test('the view has the last sixty messages, and begins anew in another world', () => {

@@ -185,7 +185,10 @@ describe('a learner plays my-scheduler', VARIATION, () => {
     await app.run('try');
     await app.sees(/Live: the cluster of trial 1[\s\S]*cpu [█░]+ [\d.]+ of 4[\s\S]*\( scheduler\.sh /);
     await endOfTry();
-    expect(app.screen()).toMatch(/✓ The cluster of trial 1.* look opens it[\s\S]*\d+ requests[\s\S]*Stage passed/);
+    // At 80×24, the report needs the picture's rows.
+    expect(app.screen()).toMatch(/\d+ requests[\s\S]*Stage passed.*Esc ▸ show the picture/);
+    app.press('esc');
+    expect(app.screen()).toMatch(/✓ The cluster of trial 1.* look opens it[\s\S]*Stage passed/);
     await app.run('look');
     expect(app.screen()).toMatch(/paused just after it[\s▌]+passed/);
     await app.run('output');

@@ -13,10 +13,12 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-/** Opens a tutor at 1× on a terminal, and counts its work while fake seconds pass. */
+/** Opens a lesson, or else the sandbox, at 1× on a terminal, and counts its work while fake seconds pass. */
 async function openCounted(opening: TutorOpening, lines: readonly string[] = []) {
   const played = await openTutor(1, 'en', opening);
+  if (opening.lessonId === undefined) played.tutor.begin(undefined);
   await played.settled();
+  expect(played.app.model().screen).toBe(opening.lessonId === undefined ? 'sandbox' : 'lesson');
   for (const line of lines) await played.run(line);
   played.close();
   let [scenes, written] = [0, ''];
@@ -58,8 +60,8 @@ async function openCounted(opening: TutorOpening, lines: readonly string[] = [])
 test.each([
   ['a lesson that is read', { lessonId: 'first-deployment' }, []],
   ['a lesson with a broken cluster', { lessonId: 'service-selector' }, []],
-  ['an empty sandbox', { isSandbox: true }, ['kubectl get nodes', 'sleep 60']],
-  ['the sandbox', { isSandbox: true }, ['kubectl create deployment web --image=nginx', 'sleep 20']],
+  ['an empty sandbox', {}, ['kubectl get nodes', 'sleep 60']],
+  ['the sandbox', {}, ['kubectl create deployment web --image=nginx', 'sleep 20']],
 ])('%s costs nothing while nobody types', async (_, opening, lines) => {
   const pass = await openCounted(opening, lines);
   await pass(15);
