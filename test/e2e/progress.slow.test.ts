@@ -39,7 +39,7 @@ test('a lesson is solved even if the learner continues before the goal has held 
   app.press('f6');
   await app.sees('3/5 · ');
   app.press('f6');
-  await app.sees(/(You have not answered yet[\s\S]*){2}/);
+  await app.sees(/3\/5 · [\s\S]*You have not answered yet/);
   app.press('f6');
   await app.sees('4/5 · ');
   app.press('f6');

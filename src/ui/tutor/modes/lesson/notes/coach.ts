@@ -267,8 +267,8 @@ export class Coach implements Watcher<CoachedLine> {
       tone: 'hint',
       markdown: `**${coachWords[this.#tutor.state.language].title}:** ${markdown}`,
       mayCover,
-      // Advice on a line does not replace the warning about the file that it has emptied.
-      continues: remarksInSight(shell.terminal.scrollback).some((note) => note.mayCover),
+      // Advice on a line does not replace the warning about the file that it has emptied, nor a project's report on it.
+      continues: remarksInSight(shell.terminal.scrollback).some((note) => note.mayCover || note.continues),
     });
     memory.remarks = [...memory.remarks, markdown].slice(-mostRemarks);
   }
