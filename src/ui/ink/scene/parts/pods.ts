@@ -1,8 +1,8 @@
 /** A pod as a sign, as a sign with its name, and as a tile. */
 
-import { isTrouble, type Pod, type PodCount, type Pods } from '../../../pictures/facts/thing.ts';
+import { type Pod, type PodCount, type Pods } from '../../../pictures/facts/thing.ts';
 import { emphasisOf, isSolid } from '../../../pictures/scene/emphasis.ts';
-import { podSigns } from '../../../pictures/scene/signs.ts';
+import { drawnNameOf, needsWord, podSigns } from '../../../pictures/scene/signs.ts';
 import { type Style, solidStyle } from '../../theme.ts';
 import { type Block, boxed, keyed, lines } from './block.ts';
 import { type Brush, edgeOf, markOf, nameOf, stateStyles, styleOfRevision } from './look.ts';
@@ -27,9 +27,7 @@ export function podSign(pod: Pod, { scene }: Brush): Phrase {
 /** `● …bv8tx`, or `● menu-…bv8tx ◆` */
 export function podName(pod: Pod, { scene }: Brush, form: PodForm = {}, isFramed = false): Phrase {
   const hue = styleOfRevision(pod.revision);
-  // A name that leaves out its workload is not one that kubectl knows, and shows that.
-  const gap = pod.group === '' || pod.name === '' ? '' : form.hasGroup ? `${pod.group}-…` : '…';
-  const text = gap + pod.name;
+  const text = drawnNameOf(pod, form.hasGroup);
   return separated([
     [opening(pod.id, span(podSigns[pod.lifecycle], stateStyles[pod.health]))],
     nameOf(pod, scene, { hue, isFramed, text }),
@@ -38,11 +36,9 @@ export function podName(pod: Pod, { scene }: Brush, form: PodForm = {}, isFramed
   ]);
 }
 
-/** The state of a pod in words. It is empty for a Ready pod, whose sign says it. */
+/** The state of a pod in words, if it needs any. */
 export function podWord(pod: Pod): Phrase {
-  return pod.lifecycle === 'ready' && !isTrouble(pod) && !pod.isUnreported
-    ? []
-    : [span(pod.word, stateStyles[pod.health])];
+  return needsWord(pod) ? [span(pod.word, stateStyles[pod.health])] : [];
 }
 
 /** @returns the style of a pod that the last row of a hall can see; undefined if it is only an outline */

@@ -104,7 +104,8 @@ export function statusOf({ comesInSeconds, detail, reason, state }: GoalView, mo
   if (state === 'holding') return `${lesson.goal.holding}: ${detail}`;
   if (state !== 'open') return '';
   if (comesInSeconds !== undefined) return lesson.comes(comesInSeconds);
-  return detail === '' || reason ? '' : `${lesson.now} ${neutralise(detail)}`;
+  // The finding may be secret, and a reason stands above the prompt. The goal has its second line all the same.
+  return `${lesson.now} ${detail === '' || reason ? lesson.goal.open : neutralise(detail)}`;
 }
 
 /** @returns why the learner's fix does not count, Markdown */

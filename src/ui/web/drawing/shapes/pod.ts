@@ -1,7 +1,7 @@
 /** A pod is a hexagon everywhere. It is solid while it is Ready, and has its revision's hue while there are several. */
 
 import { isFault, type Pod, type PodCount, type Pods } from '../../../pictures/facts/thing.ts';
-import { podSigns } from '../../../pictures/scene/signs.ts';
+import { drawnNameOf, needsWord, podSigns } from '../../../pictures/scene/signs.ts';
 import { glyphs } from '../../../words/health.ts';
 import { widthOf } from '../../frame/drawing.ts';
 import { type Context, hueOf, outlineOf } from './context.ts';
@@ -46,8 +46,7 @@ function podPiece(context: Context, pod: Pod, { isListed = false, showsGroup = f
   const { group, lifecycle, name, revision } = pod;
   const size = tiles[formOf(context)];
   const hasName = context.level.pods === 'names';
-  // A name that leaves out its workload is not one that kubectl knows, and shows that.
-  const shortName = group === '' || name === '' ? name : `…${name}`;
+  const shortName = drawnNameOf(pod);
   const isNameInside = hasName && widthOf(shortName, 'code') <= size.width - 4;
   const face = within(facePiece(context, pod, isNameInside ? shortName : ''), size);
   const [most, alignment] = isListed
@@ -120,8 +119,7 @@ function signOf({ health, lifecycle }: Pick<Pod, 'health' | 'lifecycle'>): strin
 }
 
 function wordPiece(context: Context, pod: Pod, most: number, alignment: 0 | 0.5): Piece {
-  const isWell = pod.lifecycle === 'ready' && !isFault(pod) && !pod.isUnreported;
-  if (isWell || (context.isTight && !isFault(pod))) return nothing;
+  if (!needsWord(pod) || (context.isTight && !isFault(pod))) return nothing;
   return paragraph(
     pod.word,
     'text',
