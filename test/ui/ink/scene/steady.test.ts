@@ -53,6 +53,16 @@ test.each(Object.entries(readings))('%s moves nothing', (_, change) => {
     for (const room of rooms) expect(placesOf(change(scene), room), name).toEqual(placesOf(scene, room));
 });
 
+test.each(['cause', 'mended'] as const)('the mark `%s` moves nothing, at whichever thing it stands', (moment) => {
+  for (const [name, sample] of Object.entries(samples)) {
+    const scene = { ...sample, notes: [] };
+    for (const { key } of thingsOf(scene)) {
+      const marked = { ...scene, notes: [{ moment, health: 'broken' as const, at: key, text: 'is wrong' }] };
+      for (const room of rooms) expect(placesOf(marked, room), `${name} ${key}`).toEqual(placesOf(scene, room));
+    }
+  }
+});
+
 test('the status of a pod moves nothing', () => {
   const sceneWith = (word: string) =>
     byOwner([group([tier({ owners: [owner('Deployment', 'web', [pod('a', 'failing', [], { word }), pod('b')])] })])]);

@@ -5,7 +5,7 @@ import { allPodsOf } from '../../../pictures/scene/by-owner/members.ts';
 import type { Style } from '../../theme.ts';
 import { type Block, keyed, widestOf, widthInEdge, writeInEdge } from '../parts/block.ts';
 import { detailRows } from '../parts/details.ts';
-import { markOf, nameOf, stateOf, stateStyles, styleOfRevision } from '../parts/look.ts';
+import { nameOf, stateOf, stateStyles, styleOfRevision } from '../parts/look.ts';
 import { asManyAsFit, dot, firstThatFits, type Phrase, separated, span } from '../parts/phrase.ts';
 import { kindOf, titleOf } from '../parts/things.ts';
 import { partWordsIn } from '../parts/words.ts';
@@ -42,7 +42,7 @@ export function labelled(block: Block, owner: Owner, pen: Pen, isPart = false): 
 export function captionOf(owner: Owner, pen: Pen): Phrase {
   const { scene } = pen;
   const wants = owner.wanted === undefined ? [] : [span(`${partWordsIn[scene.language].wants} ${owner.wanted}`)];
-  const title = separated([titleOf(owner, pen), markOf(owner, scene), wants]);
+  const title = separated([titleOf(owner, pen), wants]);
   const state = owner.wanted === undefined ? stateOf(owner) : [];
   const remarks = detailsOf(owner, pen, ['remark', ...scene.askedDetails.filter((kind) => kind !== 'remark')]);
   return asManyAsFit([title, state, ...remarks], pen.width, dot);
@@ -51,7 +51,7 @@ export function captionOf(owner: Owner, pen: Pen): Phrase {
 /** @returns the longest first */
 function namesOf(owner: Owner, { form, scene }: Pen, isPart: boolean, hue: Style | undefined): Phrase[] {
   const text = isPart && owner.revision ? owner.revision.image || owner.revision.name : owner.name;
-  const name = separated([nameOf(owner, scene, { hue, text, isFramed: true }), markOf(owner, scene)]);
+  const name = nameOf(owner, scene, { hue, text, isFramed: true });
   // The pods in it have the signs of its state.
   const style = isTrouble(owner) ? stateStyles[owner.health] : hue;
   const word = allPodsOf(owner).total > 0 ? [span(owner.word, style)] : stateOf(owner);

@@ -3,7 +3,7 @@ import { isFault, isTrouble, type Pods, type Thing } from '../../../pictures/fac
 import { allPodsOf } from '../../../pictures/scene/by-owner/members.ts';
 import { type Group, type Tier, thingsOfTier } from '../../../pictures/scene/cluster-scene.ts';
 import { type Block, largest, lines } from '../parts/block.ts';
-import { markOf, nameOf } from '../parts/look.ts';
+import { nameOf } from '../parts/look.ts';
 import { firstThatFits, isEmpty, type Phrase, padded, separated, span, twoSpaces, widthOf } from '../parts/phrase.ts';
 import { podName, podSign, podWord } from '../parts/pods.ts';
 import { headingOf, pillOf, titleOf } from '../parts/things.ts';
@@ -103,7 +103,7 @@ function columnsOf(tier: Tier, pen: Pen): Phrase[] {
   return [
     separated(pills),
     arrowOf(linksBetween(scene.links, keys, keysOfCore(tier)), scene),
-    first ? separated([titleOf(first, pen), markOf(first, scene)]) : [],
+    first ? titleOf(first, pen) : [],
     first ? signsIn(allPodsOf(first), first, pen) : [],
   ];
 }

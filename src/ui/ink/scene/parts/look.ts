@@ -45,13 +45,16 @@ export interface NameForm {
   readonly text?: string | undefined;
 }
 
-/** A click on a name opens the X-ray. A name that is too long shows its gap. */
+/**
+ * A click on a name opens the X-ray. A name that is too long shows its gap.
+ * No emphasis takes a cell, so none moves a thing. The sign of a cause or a repair stands in its note.
+ */
 export function nameOf(thing: Thing, scene: Arranged, { hue, isFramed, text = thing.name }: NameForm = {}): Phrase {
   const emphasis = emphasisOf(thing.key, scene);
   const styles: Readonly<Partial<Record<Emphasis, readonly (Style | undefined)[]>>> = {
     beat: ['bold', 'selected'],
-    cause: ['bold', 'bad'],
-    mended: ['bold', 'good'],
+    cause: ['bold', 'bad', 'selected'],
+    mended: ['bold', 'good', 'selected'],
     changed: ['bold', hue ?? 'accent', 'selected'],
     read: ['bold', hue ?? 'accent', isFramed ? undefined : 'selected'],
     named: ['bold', hue ?? 'code', hue && 'term'],
@@ -59,12 +62,6 @@ export function nameOf(thing: Thing, scene: Arranged, { hue, isFramed, text = th
   const isFaint = thing.isMissing || thing.health === 'off' || !isSolid(thing, scene);
   const plain = isFaint ? [hue ?? 'dim'] : (['bold', hue] as const);
   return [opening(thing.id, span(shortened(text, longestName), ...((emphasis && styles[emphasis]) ?? plain)))];
-}
-
-/** `✗` for a cause, `✓` for its repair, and else nothing. */
-export function markOf({ key }: Thing, scene: Arranged): Phrase {
-  const emphasis = emphasisOf(key, scene);
-  return emphasis === 'cause' ? [span('✗', 'bad')] : emphasis === 'mended' ? [span('✓', 'good')] : [];
 }
 
 /** `▲ Pending`. A state that is no trouble has only its word. */

@@ -1,11 +1,11 @@
 /** A pod as a sign, as a sign with its name, and as a tile. */
 
-import { type Pod, type PodCount, type Pods } from '../../../pictures/facts/thing.ts';
+import type { Pod, PodCount, Pods } from '../../../pictures/facts/thing.ts';
 import { emphasisOf, isSolid } from '../../../pictures/scene/emphasis.ts';
 import { drawnNameOf, needsWord, podSigns } from '../../../pictures/scene/signs.ts';
 import { type Style, solidStyle } from '../../theme.ts';
 import { type Block, boxed, keyed, lines } from './block.ts';
-import { type Brush, edgeOf, markOf, nameOf, stateStyles, styleOfRevision } from './look.ts';
+import { type Brush, edgeOf, nameOf, stateStyles, styleOfRevision } from './look.ts';
 import { opening, type Phrase, restyled, separated, span, widthOf } from './phrase.ts';
 
 export interface PodForm {
@@ -32,7 +32,6 @@ export function podName(pod: Pod, { scene }: Brush, form: PodForm = {}, isFramed
     [opening(pod.id, span(podSigns[pod.lifecycle], stateStyles[pod.health]))],
     nameOf(pod, scene, { hue, isFramed, text }),
     form.hasRevision && hue ? [span(pod.revision?.sign ?? '', hue)] : [],
-    pod.lifecycle === 'failing' && emphasisOf(pod.key, scene) === 'cause' ? [] : markOf(pod, scene),
   ]);
 }
 

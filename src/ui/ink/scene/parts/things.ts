@@ -3,8 +3,8 @@ import { isTrouble, type Shape, type Thing } from '../../../pictures/facts/thing
 import { showsWholeLoad } from '../../../pictures/scene/levels.ts';
 import { type Block, boxed, keyed, lines } from './block.ts';
 import { detailRows } from './details.ts';
-import { type Brush, edgeOf, markOf, nameOf, stateOf } from './look.ts';
-import { dot, isEmpty, type Phrase, separated, space, span } from './phrase.ts';
+import { type Brush, edgeOf, nameOf, stateOf } from './look.ts';
+import { dot, type Phrase, separated, space, span } from './phrase.ts';
 
 /** kubectl's short names. */
 const shortKinds: Readonly<Record<string, string>> = {
@@ -46,17 +46,13 @@ export function titleOf(
   return separated([[span(kind, 'dim')], nameOf(thing, scene, { isFramed })]);
 }
 
-/** The mark of a cause or a repair, and else the thing's state. A release keeps its revision. */
-function statusOf(thing: Thing, { scene }: Brush, { isBrief }: ThingForm = {}): Phrase {
-  const mark = markOf(thing, scene);
-  if (!isEmpty(mark)) return thing.shape === 'release' ? separated([mark, stateOf(thing)]) : mark;
+function statusOf(thing: Thing, { isBrief }: ThingForm = {}): Phrase {
   return stateOf(isBrief && !isTrouble(thing) ? { ...thing, word: '' } : thing);
 }
 
 /** `Service menu · 2 endpoints`, or `Service menu ✗ no endpoints` */
 export function headingOf(thing: Thing, brush: Brush, form: ThingForm = {}, isFramed = false): Phrase {
-  const hasSign = isTrouble(thing) || !isEmpty(markOf(thing, brush.scene));
-  return separated([titleOf(thing, brush, form, isFramed), statusOf(thing, brush, form)], hasSign ? space : dot);
+  return separated([titleOf(thing, brush, form, isFramed), statusOf(thing, form)], isTrouble(thing) ? space : dot);
 }
 
 /** `( Service menu )`, `│ ConfigMap today │`, or `┆ Secret key ┆` if it is missing. Square brackets are a control's. */
@@ -71,11 +67,10 @@ export function cardOf(thing: Thing, brush: Brush, form: ThingForm = {}): Block 
   const details = detailRows(thing, brush, form.widest);
   const hasLoad = showsWholeLoad(thing, brush.level, brush.scene);
   const rows = hasLoad ? details.slice(0, -1) : details;
-  const mark = markOf(thing, brush.scene);
-  const status = isEmpty(mark) ? statusOf(thing, brush, form) : [];
+  const status = statusOf(thing, form);
   const card = boxed({
     edge: edgeOf(thing, brush.scene),
-    title: separated([titleOf(thing, brush, form, true), mark]),
+    title: titleOf(thing, brush, form, true),
     inside: lines(rows.length > 0 ? rows : [status]),
     label: hasLoad ? details.at(-1) : rows.length > 0 ? status : [],
   });

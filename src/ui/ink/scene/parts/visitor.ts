@@ -7,7 +7,7 @@ import { leadsWithShares, textOfShare } from '../../../pictures/scene/shares.ts'
 import { sceneWordsIn } from '../../../pictures/scene/spoken-words.ts';
 import { clip } from '../../../words/line.ts';
 import { detailRows } from './details.ts';
-import { type Brush, markOf, nameOf, stateOf, styleOfRevision } from './look.ts';
+import { type Brush, nameOf, stateOf, styleOfRevision } from './look.ts';
 import { firstThatFits, type Phrase, padded, type Span, separated, span, twoSpaces, widthOf } from './phrase.ts';
 
 export const visitStyles = { ok: 'good', slow: 'warn', failed: 'bad' } as const;
@@ -78,7 +78,7 @@ function itself(visitor: Visitor): Visitor {
 export function visitorName(visitor: Visitor, brush: Brush, isFramed = false): Phrase {
   const { level, scene } = brush;
   const labels = detailRows(visitor, { ...brush, level: levelOfVisitors(level, scene) });
-  return separated([nameOf(itself(visitor), scene, { isFramed }), markOf(visitor, scene), ...labels]);
+  return separated([nameOf(itself(visitor), scene, { isFramed }), ...labels]);
 }
 
 /** `visitor ■■■◆■ ■ 1.0 80 %  ◆ 2.0 20 %` */

@@ -152,8 +152,8 @@ test.each([
   [{ state: 'met' }, ''],
   [{ comesInSeconds: 3 }, text.lesson.comes(3)],
   [{}, `${text.lesson.now} found`],
-  [{ detail: '' }, ''],
-  [{ reason: 'Weak.' }, ''],
+  [{ detail: '' }, 'Now: not yet'],
+  [{ reason: 'Weak.' }, 'Now: not yet'],
 ] as const)('the status of the goal %j is %j', (goal, status) => {
   expect(statusOf({ text: '', state: 'open', detail: 'found', ...goal }, modelOf({}))).toBe(status);
 });

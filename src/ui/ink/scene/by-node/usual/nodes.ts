@@ -8,7 +8,7 @@ import { shortened } from '../../../../words/shortened.ts';
 import type { Area } from '../../../shapes.ts';
 import { drawFrame, widthInEdge, writeInEdge } from '../../parts/block.ts';
 import { detailOf } from '../../parts/details.ts';
-import { edgeOf, markOf, nameOf, stateOf, stateStyles } from '../../parts/look.ts';
+import { edgeOf, nameOf, stateOf, stateStyles } from '../../parts/look.ts';
 import {
   firstThatFits,
   isEmpty,
@@ -73,13 +73,9 @@ export function drawNode(sketch: Sketch, node: NodeBox, area: Area, { inside, pa
 
 /** A state that has no room beside the name goes to the node's foot. */
 function headOf(node: NodeBox, brush: NodeBrush, width: number) {
-  const named = nameOf(node, brush.scene, { isFramed: true, text: shortened(node.name, width - margins - 2) });
-  // A broken node has its own cross.
-  const mark = node.health === 'broken' ? [] : markOf(node, brush.scene);
-  const title = separated([named, mark]);
+  const title = nameOf(node, brush.scene, { isFramed: true, text: shortened(node.name, width - margins - 2) });
   const state = isTrouble(node) || node.isMissing ? stateOf(node) : [];
-  const corner =
-    [state, isEmpty(mark) ? state.slice(0, 1) : []].find((each) => widthInEdge(title, each) <= width) ?? [];
+  const corner = [state, state.slice(0, 1)].find((each) => widthInEdge(title, each) <= width) ?? [];
   return { title, corner, isStateSaid: corner === state };
 }
 
@@ -110,7 +106,6 @@ function partOf(part: Thing, { scene }: NodeBrush, form: number): Phrase {
   const name = nameOf(part, scene, { text: namesOfPart(part)[form] ?? part.name });
   const isWell = !isTrouble(part) && !part.isMissing;
   const style = isWell ? 'dim' : stateStyles[part.health];
-  const mark = markOf(part, scene);
-  const sign = isEmpty(mark) && !isWell ? [span(signOfThing(part), style)] : mark;
+  const sign = isWell ? [] : [span(signOfThing(part), style)];
   return separated([sign, emphasisOf(part.key, scene) ? name : restyled(name, style)]);
 }

@@ -7,7 +7,7 @@ import { podSigns } from '../../../../pictures/scene/signs.ts';
 import type { Point } from '../../../canvas.ts';
 import { type Area, middleOf } from '../../../shapes.ts';
 import { type Block, boxed, lines, total } from '../../parts/block.ts';
-import { edgeOf, markOf, nameOf, stateOf, stateStyles } from '../../parts/look.ts';
+import { edgeOf, nameOf, stateOf, stateStyles } from '../../parts/look.ts';
 import {
   firstThatFits,
   isEmpty,
@@ -64,9 +64,8 @@ function asDrawn(component: Component, { scene }: NodeBrush): Thing {
 /** The name, with a sign while something is wrong. */
 function labelOf(component: Component, brush: NodeBrush, isFramed = false): Phrase {
   const drawn = asDrawn(component, brush);
-  const mark = markOf(drawn, brush.scene);
   const isWell = !isTrouble(component) && !component.isMissing;
-  const sign = isEmpty(mark) && !isWell ? [span(signOfThing(component), stateStyles[component.health])] : mark;
+  const sign = isWell ? [] : [span(signOfThing(component), stateStyles[component.health])];
   const name = nameOf(drawn, brush.scene, { isFramed });
   const isRed = component.health === 'broken' && !emphasisOf(drawn.key, brush.scene);
   return separated([sign, isRed ? restyled(name, 'bold', 'bad') : name]);
@@ -178,7 +177,7 @@ function machinesOf({ scene, words }: NodeBrush, width: number): Phrase {
     const name = emphasisOf(machine.key, scene)
       ? nameOf(machine, scene)
       : [opening(machine.id, span(machine.name, 'dim'))];
-    return separated([name, isTrouble(machine) ? stateOf(machine) : markOf(machine, scene)]);
+    return separated([name, isTrouble(machine) ? stateOf(machine) : []]);
   });
   return named.length === 0 ? [] : firstThatFits([separated([[span(words.on, 'dim')], ...named])], width);
 }
@@ -186,7 +185,7 @@ function machinesOf({ scene, words }: NodeBrush, width: number): Phrase {
 /** The learner's kubectl, with a sign while it fails. */
 export function kubectlOf({ scene }: NodeBrush): Phrase {
   const { you } = scene.plane;
-  const sign = isTrouble(you) ? [span(signOfThing(you), stateStyles[you.health])] : markOf(you, scene);
+  const sign = isTrouble(you) ? [span(signOfThing(you), stateStyles[you.health])] : [];
   return separated([sign, isEmpty(sign) && !emphasisOf(you.key, scene) ? [span(you.name, 'dim')] : nameOf(you, scene)]);
 }
 
