@@ -194,8 +194,8 @@ describe('a visitor', { timeout: 60_000 }, () => {
     expect((await look(lessonOf(['deployment/other']))).callers).toEqual([]);
     expect((await look(lessonOf(['deployment/web']), true)).callers).toEqual([]);
     const secret = await look(lessonOf(['pod/visitor', 'service/web']), true);
-    expect([stripOf(secret.visitor, 4), secret.trips]).toEqual(['####', []]);
-    expect(secret.drawn('pod/default/visitor')).toMatchObject({ answer: '' });
+    const drawn = secret.drawn('pod/default/visitor') as typeof visitor;
+    expect([stripOf(drawn, 4), drawn?.answer, secret.trips]).toEqual(['####', '', []]);
     await run(12, 'kubectl -n kube-system scale deployment coredns --replicas=0', 'sleep 15');
     expect(stripOf((await look()).visitor, 8)).toBe('xxxxxxxx');
   });
