@@ -44,7 +44,7 @@ export function isRepair({ isSecret, moments = [] }: Focus): boolean {
   return isSecret || moments.some(({ words }) => words !== undefined);
 }
 
-/** In a lesson that teaches, the learner has seen the earlier versions and their answers. Only the newest image is secret there. */
+/** Whether a workload's past rollouts are secret too. A lesson that teaches has already shown them, so it hides only the newest image. */
 export function isPastSecret({ focus }: { readonly focus: Focus | undefined }): boolean {
   return focus?.isSecret === true && focus.lesson.mode !== 'learn';
 }

@@ -9,13 +9,17 @@ export function wiresOf({ entrances, links }: ByNodeScene): Link[] {
 }
 
 /** Whether the latest request has ended between two things on its way to the Service. */
-export function endsBetween({ links }: ByNodeScene, from: Thing, to: Thing): boolean {
-  return links.some((link) => link.from === from.key && link.to === to.key && link.health === 'broken');
+export function endsBetween(scene: ByNodeScene, from: Thing, to: Thing): boolean {
+  return hasLink(scene, from, to, 'broken');
 }
 
-/** Whether it is still secret where the requests of the one go. */
-export function isUnknownBetween({ links }: ByNodeScene, from: Thing, to: Thing): boolean {
-  return links.some((link) => link.from === from.key && link.to === to.key && link.health === 'unknown');
+/** Whether the link between the two things is still secret. */
+export function isUnknownBetween(scene: ByNodeScene, from: Thing, to: Thing): boolean {
+  return hasLink(scene, from, to, 'unknown');
+}
+
+function hasLink({ links }: ByNodeScene, from: Thing, to: Thing, health: Link['health']): boolean {
+  return links.some((link) => link.from === from.key && link.to === to.key && link.health === health);
 }
 
 /** The pod that a visitor calls by its address or through a port-forward. No arrow then leads from that visitor to a Service. */

@@ -43,7 +43,7 @@ export function viewOf(subject: Subject): View {
         ? [selection]
         : backends;
     },
-    // An entrance leads to the entry after it, and nothing says who else calls whom.
+    // The order of the entries in `picture` gives each entrance its backend. All other calls stay secret.
     calleesOf: (_, target) => linksAlong(view, namedOf(view)).flatMap(({ from, to }) => (from === target ? to : [])),
     callersOf() {
       // A visitor's totals begin with the lesson, so it needs the true focus.
