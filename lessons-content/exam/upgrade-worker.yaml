@@ -4,15 +4,15 @@ weight: 7
 study: [upgrade-day]
 skills: [kubeadm]
 draw: { node other: [node-1, node-2] }
-cluster: "{ kubernetesVersion: v1.35.4, workers: 2 }"
+cluster: "{ kubernetesVersion: v1.36.2, workers: 2 }"
 setup: |
   ssh cp-1 bash <<'EOF'
   set -e
-  sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list
+  sed -i s/v1.36/v1.37/ /etc/apt/sources.list.d/kubernetes.list
   apt-get update
-  apt-get install -y --allow-change-held-packages kubeadm='1.36.2-*'
-  kubeadm upgrade apply v1.36.2 -y
-  apt-get install -y --allow-change-held-packages kubelet='1.36.2-*'
+  apt-get install -y --allow-change-held-packages kubeadm='1.37.3-*'
+  kubeadm upgrade apply v1.37.3 -y
+  apt-get install -y --allow-change-held-packages kubelet='1.37.3-*'
   systemctl daemon-reload
   systemctl restart kubelet
   EOF
@@ -22,17 +22,17 @@ setup: |
   k label pods -l app=<app> started=before-upgrade
   k uncordon <other>
 text:
-  en: The control plane runs v1.36.2. Upgrade the worker `<node>`, and no other. Its packages come from `/etc/apt/sources.list.d/kubernetes.list`.
-  es: El control plane usa v1.36.2. Actualiza el worker `<node>`, y ningún otro. Sus paquetes vienen de `/etc/apt/sources.list.d/kubernetes.list`.
+  en: The control plane runs v1.37.3. Upgrade the worker `<node>`, and no other. Its packages come from `/etc/apt/sources.list.d/kubernetes.list`.
+  es: El control plane usa v1.37.3. Actualiza el worker `<node>`, y ningún otro. Sus paquetes vienen de `/etc/apt/sources.list.d/kubernetes.list`.
 goals:
   configuration:
-    en: Upgrade its kubeadm to v1.36.2, and with it the node’s configuration.
-    es: Actualiza su kubeadm a v1.36.2, y con él la configuración del nodo.
+    en: Upgrade its kubeadm to v1.37.3, and with it the node’s configuration.
+    es: Actualiza su kubeadm a v1.37.3, y con él la configuración del nodo.
     check:
       succeeds: |
         seen=$(ssh <node> kubeadm version -o short)
-        echo "$seen" | grep -qx v1.36.2 ||
-          found "On <node>, kubeadm version gives %s, not v1.36.2." "En <node>, kubeadm version da %s, no v1.36.2." "$seen"
+        echo "$seen" | grep -qx v1.37.3 ||
+          found "On <node>, kubeadm version gives %s, not v1.37.3." "En <node>, kubeadm version da %s, no v1.37.3." "$seen"
         ssh <node> ls /etc/kubernetes/tmp | grep -q kubeadm-kubelet-config ||
           found "kubeadm is new, but kubeadm upgrade node has not run on <node>." \
             "kubeadm es nuevo, pero no se ejecutó kubeadm upgrade node en <node>."
@@ -49,31 +49,31 @@ goals:
     en: Upgrade its kubelet too. The node must be Ready and not cordoned.
     es: Actualiza también su kubelet. El nodo debe quedar Ready y sin cordon.
     check:
-      like: { target: node/<node>, ready: true, has: { spec: { unschedulable: { $not: true } }, status: { nodeInfo: { kubeletVersion: v1.36.2 } } } }
-      and: [{ like: { target: node/<other>, has: { status: { nodeInfo: { kubeletVersion: v1.35.4 } } } } }]
+      like: { target: node/<node>, ready: true, has: { spec: { unschedulable: { $not: true } }, status: { nodeInfo: { kubeletVersion: v1.37.3 } } } }
+      and: [{ like: { target: node/<other>, has: { status: { nodeInfo: { kubeletVersion: v1.36.2 } } } } }]
     diagnosis: |
       running=$(kubectl get node <node> -o jsonpath='{.status.nodeInfo.kubeletVersion}') && seen=$(ssh <node> kubelet --version) || exit
-      [[ $seen == *v1.36.2 ]] ||
-        found "The kubelet that is installed on <node> is %s, not v1.36.2." \
-          "El kubelet instalado en <node> es %s, no v1.36.2." "$seen"
-      [ "$running" != v1.36.2 ] && ssh <node> systemctl is-active kubelet &&
-        found "The kubelet v1.36.2 is installed on <node>, but $running still runs: it was not restarted." \
-          "El kubelet v1.36.2 está instalado en <node>, pero sigue corriendo $running: no se reinició."
+      [[ $seen == *v1.37.3 ]] ||
+        found "The kubelet that is installed on <node> is %s, not v1.37.3." \
+          "El kubelet instalado en <node> es %s, no v1.37.3." "$seen"
+      [ "$running" != v1.37.3 ] && ssh <node> systemctl is-active kubelet &&
+        found "The kubelet v1.37.3 is installed on <node>, but $running still runs: it was not restarted." \
+          "El kubelet v1.37.3 está instalado en <node>, pero sigue corriendo $running: no se reinició."
       kubectl get node <node> | grep -q SchedulingDisabled &&
         found "<node> is still cordoned." \
           "<node> sigue con cordon."
 solutions:
   - |
     ssh <node>
-    sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list
+    sed -i s/v1.36/v1.37/ /etc/apt/sources.list.d/kubernetes.list
     apt-get update
     apt-mark unhold kubeadm kubelet kubectl
-    apt-get install -y kubeadm='1.36.2-*'
+    apt-get install -y kubeadm='1.37.3-*'
     kubeadm upgrade node
     exit
     kubectl drain <node> --ignore-daemonsets
     ssh <node>
-    apt-get install -y kubelet='1.36.2-*' kubectl='1.36.2-*'
+    apt-get install -y kubelet='1.37.3-*' kubectl='1.37.3-*'
     apt-mark hold kubeadm kubelet kubectl
     systemctl daemon-reload && systemctl restart kubelet
     exit

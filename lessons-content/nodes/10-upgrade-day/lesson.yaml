@@ -11,7 +11,7 @@ certs: [CKA/life-cycle, CKA/kubeadm, CKS/upgrades]
 mode: faded
 sources: ["kubernetes/kubernetes#127316"]
 world:
-  cluster: "{ kubernetesVersion: v1.35.4, workers: 2 }"
+  cluster: "{ kubernetesVersion: v1.36.2, workers: 2 }"
   seed: 71
   manifests: [parcels.yaml]
   files: [new-kubeadm.sh, new-kubelet.sh]
@@ -22,24 +22,24 @@ world:
 picture: [machines, deployment/parcels]
 marks: { at: node-2/kubelet, en: kubelet is newer than the API server, es: kubelet más nuevo que el API server }
 changeLog:
-  - { en: "Fri 16:45 upgrade to 1.36 begun. First machine done, no problems, rest on Monday", es: "vie 16:45 empezada la actualización a la 1.36. Primera máquina lista, sin problemas, el resto el lunes" }
+  - { en: "Fri 16:45 upgrade to 1.37 begun. First machine done, no problems, rest on Monday", es: "vie 16:45 empezada la actualización a la 1.37. Primera máquina lista, sin problemas, el resto el lunes" }
 steps:
   - { id: look, show: [cluster, shell] }
-  - { id: suspect, ask: { options: [fine, order, old], answer: order, evidence: ["Server Version: v1.35.4"], observeAt: predict } }
+  - { id: suspect, ask: { options: [fine, order, old], answer: order, evidence: ["Server Version: v1.36.2"], observeAt: predict } }
   - { id: predict, ask: { options: [nothing, minute, restart], answer: nothing, observeAt: brain, shownBy: ["1/1 Running 0"] } }
   - { id: brain }
   - { id: fix, goals: [server, first, second, third, parcels] }
   - { id: debrief }
 goals:
   server:
-    like: { target: pod/kube-system/kube-apiserver-cp-1, has: { spec: { containers: [{ image: "registry.k8s.io/kube-apiserver:v1.36.2" }] } } }
+    like: { target: pod/kube-system/kube-apiserver-cp-1, has: { spec: { containers: [{ image: "registry.k8s.io/kube-apiserver:v1.37.3" }] } } }
     and:
-      - { like: { target: pod/kube-system/kube-controller-manager-cp-1, has: { spec: { containers: [{ image: "registry.k8s.io/kube-controller-manager:v1.36.2" }] } } } }
-      - { like: { target: pod/kube-system/kube-scheduler-cp-1, has: { spec: { containers: [{ image: "registry.k8s.io/kube-scheduler:v1.36.2" }] } } } }
-      - { like: { target: daemonset/kube-system/kube-proxy, has: { spec: { template: { spec: { containers: [{ image: "registry.k8s.io/kube-proxy:v1.36.2" }] } } } } } }
-  first: { object: { target: node/cp-1, path: status.nodeInfo.kubeletVersion, equals: v1.36.2 } }
-  second: { object: { target: node/node-1, path: status.nodeInfo.kubeletVersion, equals: v1.36.2 } }
-  third: { object: { target: node/node-2, path: status.nodeInfo.kubeletVersion, equals: v1.36.2 } }
+      - { like: { target: pod/kube-system/kube-controller-manager-cp-1, has: { spec: { containers: [{ image: "registry.k8s.io/kube-controller-manager:v1.37.3" }] } } } }
+      - { like: { target: pod/kube-system/kube-scheduler-cp-1, has: { spec: { containers: [{ image: "registry.k8s.io/kube-scheduler:v1.37.3" }] } } } }
+      - { like: { target: daemonset/kube-system/kube-proxy, has: { spec: { template: { spec: { containers: [{ image: "registry.k8s.io/kube-proxy:v1.37.3" }] } } } } } }
+  first: { object: { target: node/cp-1, path: status.nodeInfo.kubeletVersion, equals: v1.37.3 } }
+  second: { object: { target: node/node-1, path: status.nodeInfo.kubeletVersion, equals: v1.37.3 } }
+  third: { object: { target: node/node-2, path: status.nodeInfo.kubeletVersion, equals: v1.37.3 } }
   parcels: { podsReady: { namespace: default, selector: app=parcels, count: 2, of: deployment/parcels } }
 shortCuts: { recreate: remark, allRights: remark }
 hints:
@@ -48,7 +48,7 @@ hints:
   - { say: kubelet, goals: [first, second, third] }
 solutions:
   - - "ssh cp-1 bash < new-kubeadm.sh"
-    - "ssh cp-1 kubeadm upgrade apply v1.36.2 -y | tail -n 3"
+    - "ssh cp-1 kubeadm upgrade apply v1.37.3 -y | tail -n 3"
     - "kubectl get pods"
     - "kubectl drain cp-1 --ignore-daemonsets"
     - "ssh cp-1 bash < new-kubelet.sh"
@@ -66,7 +66,7 @@ weak:
     when: [{ objects: { kind: nodes, namespace: "", where: { spec: { unschedulable: true } }, count: 0 }, met: false }]
     run:
       - "ssh cp-1 bash < new-kubeadm.sh"
-      - "ssh cp-1 kubeadm upgrade apply v1.36.2 -y | tail -n 3"
+      - "ssh cp-1 kubeadm upgrade apply v1.37.3 -y | tail -n 3"
       - "kubectl drain cp-1 --ignore-daemonsets"
       - "ssh cp-1 bash < new-kubelet.sh"
       - "kubectl uncordon cp-1"
@@ -78,7 +78,7 @@ weak:
     when: [{ succeeds: "for n in 1 2; do ssh node-$n ls /etc/kubernetes/tmp | grep -q kubeadm-kubelet-config || exit 0; done; exit 1" }]
     run:
       - "ssh cp-1 bash < new-kubeadm.sh"
-      - "ssh cp-1 kubeadm upgrade apply v1.36.2 -y | tail -n 3"
+      - "ssh cp-1 kubeadm upgrade apply v1.37.3 -y | tail -n 3"
       - "kubectl drain cp-1 --ignore-daemonsets"
       - "ssh cp-1 bash < new-kubelet.sh"
       - "kubectl uncordon cp-1"
@@ -93,7 +93,7 @@ weak:
       - { notRun: "drain … $" }
     run:
       - "ssh cp-1 bash < new-kubeadm.sh"
-      - "ssh cp-1 kubeadm upgrade apply v1.36.2 -y | tail -n 3"
+      - "ssh cp-1 kubeadm upgrade apply v1.37.3 -y | tail -n 3"
       - "kubectl drain cp-1 --ignore-daemonsets"
       - "ssh cp-1 bash < new-kubelet.sh"
       - "kubectl uncordon cp-1"
@@ -106,7 +106,7 @@ weak:
       - { notRun: "drain … $" }
     run:
       - "ssh cp-1 bash < new-kubeadm.sh"
-      - "ssh cp-1 kubeadm upgrade apply v1.36.2 -y | tail -n 3"
+      - "ssh cp-1 kubeadm upgrade apply v1.37.3 -y | tail -n 3"
       - "ssh cp-1 bash < new-kubelet.sh"
       - "ssh node-1 bash < new-kubeadm.sh"
       - "ssh node-1 kubeadm upgrade node | tail -n 3"
@@ -123,9 +123,9 @@ weak:
     run:
       - "kubectl drain node-1 --ignore-daemonsets; ssh node-1 bash < new-kubelet.sh; kubectl uncordon node-1"
       - "ssh cp-1 bash < new-kubeadm.sh"
-      - "ssh cp-1 kubeadm upgrade apply v1.36.2 -y | tail -n 3"
+      - "ssh cp-1 kubeadm upgrade apply v1.37.3 -y | tail -n 3"
       - "ssh cp-1 bash < new-kubelet.sh"
 decoys:
-  - ["ssh cp-1 bash < new-kubeadm.sh", "ssh cp-1 kubeadm upgrade apply v1.36.2 -y"]
-  - ["ssh cp-1 'sed -i s/v1.35.4/v1.36.2/ /etc/kubernetes/manifests/kube-*.yaml'", "ssh cp-1 bash < new-kubelet.sh", "ssh node-1 bash < new-kubelet.sh"]
+  - ["ssh cp-1 bash < new-kubeadm.sh", "ssh cp-1 kubeadm upgrade apply v1.37.3 -y"]
+  - ["ssh cp-1 'sed -i s/v1.36.2/v1.37.3/ /etc/kubernetes/manifests/kube-*.yaml'", "ssh cp-1 bash < new-kubelet.sh", "ssh node-1 bash < new-kubelet.sh"]
 presenter: { notes: true, checkpoints: [look, fix] }

@@ -42,6 +42,6 @@ spec:
       volumes: [{ name: config, configMap: { name: star-scheduler } }]
       containers:
         - name: scheduler
-          image: registry.k8s.io/kube-scheduler:v1.36.2
+          image: registry.k8s.io/kube-scheduler:v1.37.3
           command: [kube-scheduler, --config=/etc/scheduler/config.yaml]
           volumeMounts: [{ name: config, mountPath: /etc/scheduler }]

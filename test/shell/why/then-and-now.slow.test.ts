@@ -17,13 +17,14 @@ import { kubeletFlags } from '../../../src/sim/k8s/kubelet/config/flags.ts';
 import { proxyFlags } from '../../../src/sim/k8s/proxy/flags.ts';
 import { schedulerFlags } from '../../../src/sim/k8s/scheduler/flags.ts';
 import type { FlagTable } from '../../../src/sim/lib/flags/flag-table.ts';
+import { KUBERNETES_VERSION } from '../../../src/sim/lib/versions/releases.ts';
 
 const tables: Readonly<Record<Exclude<ProgramName, 'etcd'>, FlagTable>> = {
-  kubelet: kubeletFlags,
+  kubelet: kubeletFlags(KUBERNETES_VERSION),
   'kube-proxy': proxyFlags,
   'kube-apiserver': flagTable,
   'kube-scheduler': schedulerFlags,
-  'kube-controller-manager': controllerManagerFlags,
+  'kube-controller-manager': controllerManagerFlags(KUBERNETES_VERSION),
 };
 
 test('every entry is described in both languages', () => {

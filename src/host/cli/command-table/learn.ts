@@ -1,5 +1,5 @@
 /** The commands for a learner. */
-import { MODELLED_RELEASE } from '../../../sim/cluster/spec/releases.ts';
+import { MODELLED_RELEASE } from '../../../sim/lib/versions/releases.ts';
 import type { ListedCommand } from '../command.ts';
 import {
   catalogueMark,

@@ -2,6 +2,7 @@
 
 import { uuidOf } from '../../../sim/k8s/api/hash.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';
+import { KUBERNETES_VERSION } from '../../../sim/lib/versions/releases.ts';
 
 const PODS_PER_NODE = 30;
 const REPLICAS = 10;
@@ -73,14 +74,18 @@ function node(index: number): KubeObject {
     allocatable: { cpu: '7910m', memory: '31327728Ki', 'ephemeral-storage': '95491281146', pods: '58' },
     capacity: { cpu: '8', memory: '32344560Ki', 'ephemeral-storage': '104779756Ki', pods: '58' },
     conditions: [isTrue('Ready')],
-    nodeInfo: { kubeletVersion: 'v1.35.4-eks-113cf36' },
+    nodeInfo: { kubeletVersion: `${KUBERNETES_VERSION}-eks-113cf36` },
   };
   return object('v1 Node', name, labels, { spec: { providerID: `aws:///i-${index}` }, status });
 }
 
 function agent(name: string, nodes: number): KubeObject[] {
   const labels = { 'k8s-app': name };
-  const container = { name, image: `${REGISTRY}/${name}:v1.35.4`, resources: { requests: { cpu: '50m' } } };
+  const container = {
+    name,
+    image: `${REGISTRY}/${name}:${KUBERNETES_VERSION}`,
+    resources: { requests: { cpu: '50m' } },
+  };
   const spec = { hostNetwork: true, tolerations: [{ operator: 'Exists' }], containers: [container] };
   const set = object('apps/v1 DaemonSet', `kube-system/${name}`, labels, {
     spec: { selector: { matchLabels: labels }, template: { metadata: { labels }, spec } },

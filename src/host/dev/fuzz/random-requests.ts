@@ -6,6 +6,7 @@ import type { HttpRequest } from '../../../sim/k8s/api/http.ts';
 import { configFromKubeconfig } from '../../../sim/k8s/client/api-client.ts';
 import type { CallId, ClientTls } from '../../../sim/kernel/io.ts';
 import { nextInt, type RandomStream } from '../../../sim/kernel/random.ts';
+import { KUBERNETES_VERSION } from '../../../sim/lib/versions/releases.ts';
 import { callerRequest } from './callers.ts';
 import { hogRequest } from './memory-hogs.ts';
 import { type PolicyKind, policyRequest } from './network-policies.ts';
@@ -224,7 +225,7 @@ export function ask(world: World, body: HttpRequest, as?: ClientTls): boolean {
 /** @returns the call; undefined if the request could not be sent */
 export function send(world: World, body: HttpRequest, as?: ClientTls): CallId | undefined {
   const text = world.kernel.state.hosts.get('laptop')?.files.get(ADMIN)?.content;
-  const found = configFromKubeconfig(text, ADMIN, 'kubectl/v1.36.2');
+  const found = configFromKubeconfig(text, ADMIN, `kubectl/${KUBERNETES_VERSION}`);
   if (!found.ok) return undefined;
   const { server, tls } = found.config;
   const result = world.inject({

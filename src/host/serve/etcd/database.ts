@@ -3,6 +3,7 @@
 import { messageOf } from '../../../shell/laptop/network/etcd-messages/schema.ts';
 import type { EtcdKeyValue } from '../../../sim/k8s/api/protocols/etcd.ts';
 import type { EtcdSnapshotAuth, EtcdSnapshotBlob } from '../../../sim/k8s/api/protocols/etcd-maintenance.ts';
+import { storageVersionOf } from '../../../sim/k8s/api/protocols/etcd-version.ts';
 import { createAuthStore, type EtcdUser, savedAuth } from '../../../sim/k8s/etcd/store/auth.ts';
 import { boltFile, type Item } from './bolt.ts';
 import { encode } from './wire.ts';
@@ -10,13 +11,14 @@ import { encode } from './wire.ts';
 type HashOf = (name: string, user: EtcdUser) => string;
 
 /** @param hashOf  the hash of a user's password, as a real etcd stores it */
-export function databaseOf({ kvs, leases, compactRevision, auth }: EtcdSnapshotBlob, hashOf: HashOf): Buffer {
+export function databaseOf(snapshot: EtcdSnapshotBlob, hashOf: HashOf): Buffer {
+  const { kvs, leases, compactRevision, auth } = snapshot;
   const compacted = revisionKey(compactRevision, 0);
   const meta: Item[] = [
     { key: Buffer.from('consistent_index'), value: number(1) },
     { key: Buffer.from('finishedCompactRev'), value: compacted },
     { key: Buffer.from('scheduledCompactRev'), value: compacted },
-    { key: Buffer.from('storageVersion'), value: Buffer.from('3.6.0') },
+    { key: Buffer.from('storageVersion'), value: Buffer.from(storageVersionOf(snapshot)) },
     { key: Buffer.from('term'), value: number(1) },
   ];
   const nothing: Item[] = [];

@@ -2,8 +2,8 @@
 
 import { packagesOf } from '../../../sim/cluster/bootstrap/node-files.ts';
 import { REPOSITORY_LIST, SIGNING_KEY } from '../../../sim/cluster/bootstrap/package-repository.ts';
-import { KUBERNETES_VERSION, minorOf, versionsOf } from '../../../sim/cluster/spec/releases.ts';
 import { PACKAGE_LIST } from '../../../sim/lib/linux/packages.ts';
+import { KUBERNETES_VERSION, minorOf, versionsOf } from '../../../sim/lib/versions/releases.ts';
 import { readText } from '../../../sim/sh/files.ts';
 import type { ShellRun } from '../../../sim/sh/task.ts';
 import type { PackageDatabase } from '../../../sim/sh/tools/system/package-database.ts';

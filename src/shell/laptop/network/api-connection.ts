@@ -14,6 +14,7 @@ import {
 } from '../../../sim/k8s/kubectl/connection.ts';
 import type { CallId } from '../../../sim/kernel/io.ts';
 import type { Outlook } from '../../../sim/lib/linux/outlook.ts';
+import { KUBERNETES_VERSION } from '../../../sim/lib/versions/releases.ts';
 import { type Gateway, keepConnections } from '../gateway/gateway.ts';
 import { awaiting, streamOf } from '../gateway/perform.ts';
 import { openPodTerminal, type PodTerminal } from '../terminals/pod-terminal.ts';
@@ -32,7 +33,7 @@ export interface ConnectionOptions {
 }
 
 export function connectToApi(target: ConnectionTarget, options: ConnectionOptions): ApiConnection {
-  const { gateway, host, enterPod, expect, userAgent = 'kubectl/v1.36.2' } = options;
+  const { gateway, host, enterPod, expect, userAgent = `kubectl/${KUBERNETES_VERSION}` } = options;
   let { signal } = options;
   const address = addressOf(target.server);
   const tls = tlsOf(target);

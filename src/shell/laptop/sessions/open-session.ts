@@ -14,6 +14,7 @@ import { DamagedSession } from './check/damage.ts';
 import { type KeyFolder, resumeSession } from './exact-state.ts';
 import { type SavedSession, withCredentials } from './session-text.ts';
 import { type History, mayHaveExecs, runTwin } from './twin-session.ts';
+import { withRelease } from './unrecorded-release.ts';
 
 const HOUR_US = 3_600_000_000;
 /** In this simulator no process outlived the command that had started it, so its saved states lack none. */
@@ -93,5 +94,6 @@ async function openFirst(session: FirstSession, onShare: (share: number) => void
   if ((world.kernel.nextAt() ?? session.at) < session.at - HOUR_US)
     throw new DamagedSession({ place: 'at', reason: 'is long after its last event' });
   const image = JSON.parse(JSON.stringify(released.imageOf(world))) as SavedState;
-  return continueFrom(whole, image, (share) => onShare((1 + share) / 2));
+  const history = withRelease({ ...whole, image });
+  return continueFrom(history, history.image, (share) => onShare((1 + share) / 2));
 }

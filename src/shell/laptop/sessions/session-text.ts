@@ -12,9 +12,11 @@ import type { ClusterSpec, Session } from '../../../sim/cluster/world.ts';
 import { hashText } from '../../../sim/kernel/hash.ts';
 import { base64ToBytes, bytesToBase64Url, decodeBase64 } from '../../../sim/lib/base64.ts';
 import { textOfUtf8 } from '../../../sim/lib/utf8.ts';
+import { UNRECORDED_VERSION } from '../../../sim/lib/versions/releases.ts';
 import { type Damage, damageIn } from './check/damage.ts';
 import { hasNewerIncident } from './check/incident.ts';
 import { applyDifference } from './json-difference.ts';
+import { withRelease } from './unrecorded-release.ts';
 
 const FORMAT = 'k8sd';
 /** Of the JSON document. */
@@ -77,6 +79,11 @@ async function dictionary(): Promise<Uint8Array> {
   return decodeDelta(new Uint8Array(), new TextEncoder().encode(delta), LARGEST_BYTES);
 }
 
+/** A session of the first format gets its release in `openSession`, after its own simulator has replayed it. */
+function accepted(session: SavedSession): ReadSession {
+  return { ok: true, session: session.version === 1 ? session : withRelease(session) };
+}
+
 function isShared(session: SavedSession | SharedSession): session is SharedSession {
   return session.version !== 1 && 'base' in session;
 }
@@ -91,7 +98,7 @@ async function withWholeStates({ base: _, origin, image, ...history }: SharedSes
   if (images === undefined) return DAMAGED;
   const session = { ...history, ...images };
   const damage = damageIn(session);
-  return damage === undefined ? { ok: true, session: session as Session } : { ...DAMAGED, ...damage };
+  return damage === undefined ? accepted(session as Session) : { ...DAMAGED, ...damage };
 }
 
 /** Saved state of a fresh cluster by the first released simulator, which never changes, so that all versions compute the same one. */
@@ -116,7 +123,7 @@ export async function sessionFromText(text: string, brotli: Pick<Brotli, 'unpack
     const read = text.trimStart().startsWith('{') ? parse(text) : await unpackText(text, brotli);
     if (!read.ok) return read;
     const { session } = read;
-    return isShared(session) ? await withWholeStates(session) : { ok: true, session };
+    return isShared(session) ? await withWholeStates(session) : accepted(session);
   } catch (error) {
     return ourBug(error);
   }
@@ -152,7 +159,8 @@ function decoded<Result>(decode: () => Result): Result | undefined {
 
 /** Texts up to version 3 have placeholders for the administrator's certificates, which follow from the cluster's specification. */
 function credentialsOf(spec: ClusterSpec): readonly string[] {
-  const config = kubeadmFiles(spec).get('laptop')?.['/root/.kube/config'] ?? '';
+  const config =
+    kubeadmFiles({ ...spec, kubernetesVersion: UNRECORDED_VERSION }).get('laptop')?.['/root/.kube/config'] ?? '';
   return [...config.matchAll(/-data: (\S+)/g)].map(([, data = '']) => decodeBase64(data) ?? '');
 }
 
@@ -174,7 +182,7 @@ export function sessionFromJson(text: string): ReadSession {
     const read = parse(text);
     if (!read.ok) return read;
     // Only shared texts have differences in place of saved states.
-    return isShared(read.session) ? { ...DAMAGED, place: 'base' } : { ok: true, session: read.session };
+    return isShared(read.session) ? { ...DAMAGED, place: 'base' } : accepted(read.session);
   } catch (error) {
     return ourBug(error);
   }

@@ -136,6 +136,15 @@ export const RETIRED_FLAGS: Readonly<Record<ProgramName, readonly RetiredRow[]>>
     },
     { name: '--cloud-config', fate: 'removed', since: 'v1.34', advice: externalCloud },
     {
+      name: '--containerd',
+      fate: 'removed',
+      since: 'v1.37',
+      advice: {
+        en: 'delete it; --container-runtime-endpoint names the socket',
+        es: 'bórralo; --container-runtime-endpoint indica el socket',
+      },
+    },
+    {
       name: '--pod-infra-container-image',
       fate: 'removed',
       since: 'v1.35',
@@ -375,6 +384,12 @@ export const RETIRED_FLAGS: Readonly<Record<ProgramName, readonly RetiredRow[]>>
     { name: '--port', fate: 'removed', since: 'v1.24', advice: onlySecure },
     { name: '--address', fate: 'removed', since: 'v1.24', advice: onlySecure },
     {
+      name: '--concurrent-service-syncs',
+      fate: 'removed',
+      since: 'v1.37',
+      advice: { en: 'delete it, because it had no effect', es: 'bórralo, porque no tenía efecto' },
+    },
+    {
       name: '--experimental-cluster-signing-duration',
       fate: 'removed',
       since: 'v1.25',
@@ -434,6 +449,24 @@ export const RETIRED_FLAGS: Readonly<Record<ProgramName, readonly RetiredRow[]>>
       fate: 'removed',
       since: 'etcd 3.6',
       advice: { en: 'use etcd gateway or etcd grpc-proxy', es: 'usa etcd gateway o etcd grpc-proxy' },
+    },
+    {
+      name: '--discovery',
+      fate: 'removed',
+      since: 'etcd 3.7',
+      advice: {
+        en: 'use --discovery-endpoints and --discovery-token',
+        es: 'usa --discovery-endpoints y --discovery-token',
+      },
+    },
+    {
+      name: '--experimental-initial-corrupt-check',
+      fate: 'removed',
+      since: 'etcd 3.7',
+      advice: {
+        en: 'use --feature-gates=InitialCorruptCheck=true',
+        es: 'usa --feature-gates=InitialCorruptCheck=true',
+      },
     },
     {
       name: '--enable-v2',

@@ -23,6 +23,7 @@ import type { Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { flagBool, flagInt, flagMs, flagText, type ParsedFlags, parseFlags } from '../../lib/flags/flag-table.ts';
+import { MODELLED_RELEASE } from '../../lib/versions/releases.ts';
 import { type ContextArgs, clientConfig, type HttpEvent, leaderIdentity } from '../shared/program.ts';
 import { managerFlags } from './flags.ts';
 import { lifecycleController, nodeController, nodesToCheck } from './nodes.ts';
@@ -142,7 +143,7 @@ function start({ context: { me, io } }: Args): void {
     io.exit(255);
     return;
   }
-  klog(io, 'I', 'controllermanager.go:168', 'Version: v1.36.0');
+  klog(io, 'I', 'controllermanager.go:168', `Version: ${MODELLED_RELEASE}.0`);
   me.client = createApiClient(found.config, flagInt(flags, 'kube-api-qps'), flagInt(flags, 'kube-api-burst'));
   io.listen(flagInt(flags, 'secure-port'));
   if (!flagBool(flags, 'leader-elect')) {

@@ -2,8 +2,10 @@
  * The manifest of the cloud controller manager for the cloud, after the example in the documentation of Kubernetes.
  * @source kubernetes/website:content/en/examples/admin/cloud/ccm-example.yaml, cloud-provider-aws:manifests/base
  */
+
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { binding } from '../../k8s/manifests/objects.ts';
+import { MODELLED_RELEASE } from '../../lib/versions/releases.ts';
 
 const NAME = 'cloud-controller-manager';
 const NAMESPACE = 'kube-system';
@@ -40,7 +42,7 @@ function rules(): object[] {
 function daemonSet(podCidr: string): KubeObject {
   const container = {
     name: NAME,
-    image: `registry.k8s.io/${NAME}:v1.36.0`,
+    image: `registry.k8s.io/${NAME}:${MODELLED_RELEASE}.0`,
     command: [`/usr/local/bin/${NAME}`],
     args: [
       '--cloud-provider=cloud',

@@ -28,6 +28,7 @@ import {
   type ParsedFlags,
   parseFlags,
 } from '../../lib/flags/flag-table.ts';
+import { MODELLED_RELEASE } from '../../lib/versions/releases.ts';
 import { type ContextArgs, clientConfig, clientEvent, type HttpEvent, leaderIdentity } from '../shared/program.ts';
 import { onMachineCreated, runOnce, writeStatus } from './loop.ts';
 import { type ClusterAutoscaler, callCloud, informers, log, type RunningAutoscaler, type SentTag } from './memory.ts';
@@ -98,7 +99,7 @@ function start({ context: { me, io } }: Args): void {
     return;
   }
   const { flags } = parsed;
-  klog(io, 'I', 'main.go:274', 'Cluster Autoscaler 1.36.0');
+  klog(io, 'I', 'main.go:274', `Cluster Autoscaler ${MODELLED_RELEASE.slice(1)}.0`);
   const limits = flagList(flags, 'nodes').map(parseGroupLimits);
   const problem = problemOf(me, flags, limits);
   const found = clientConfig(io, flagText(flags, 'kubeconfig'), me.env, NAME);

@@ -2,8 +2,10 @@
  * The manifest of the cluster autoscaler for the cloud: as its makers publish it for other clouds, on a control plane.
  * @source autoscaler:cluster-autoscaler/cloudprovider/{aws,hetzner}/examples/cluster-autoscaler-run-on-*.yaml
  */
+
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { accountSubject, binding } from '../../k8s/manifests/objects.ts';
+import { MODELLED_RELEASE } from '../../lib/versions/releases.ts';
 
 const NAME = 'cluster-autoscaler';
 const NAMESPACE = 'kube-system';
@@ -61,7 +63,7 @@ function deployment(): KubeObject {
   const resources = { cpu: '100m', memory: '600Mi' };
   const container = {
     name: NAME,
-    image: 'registry.k8s.io/autoscaling/cluster-autoscaler:v1.36.0',
+    image: `registry.k8s.io/autoscaling/cluster-autoscaler:${MODELLED_RELEASE}.0`,
     command: ['./cluster-autoscaler', '--v=4', '--stderrthreshold=info', '--cloud-provider=cloud'],
     env: [{ name: 'CLOUD_TOKEN', valueFrom: { secretKeyRef: { name: 'cloud', key: 'token' } } }],
     resources: { limits: resources, requests: resources },

@@ -9,6 +9,7 @@
 import type { EndpointSlice, KubeObject, Service } from '../../k8s/api/types.ts';
 import { type ApiClient, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { type Caches, defineInformers, indexed } from '../../k8s/client/informer.ts';
+import { imageTagOf } from '../../k8s/client/settings/program-version.ts';
 import { reportUnsimulated } from '../../k8s/client/settings/unsimulated.ts';
 import type { ReplyEvent, RequestEvent, SystemEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
@@ -20,6 +21,7 @@ import { isRecord } from '../../lib/is-record.ts';
 import { type DnsAnswer, type DnsQuestion, type DnsRecord, isDnsAnswer, isDnsQuestion } from '../../lib/network/dns.ts';
 import type { AppResponse } from '../../lib/network/http.ts';
 import { SECOND } from '../../lib/units.ts';
+import { KUBERNETES_VERSION, releaseOf } from '../../lib/versions/releases.ts';
 import { NOT_FOUND } from '../shared/http.ts';
 import { type ContextArgs, clientEvent, exitCleanly } from '../shared/program.ts';
 import { type DnsView, SERVER_FAILURE } from './answer.ts';
@@ -55,6 +57,8 @@ const informers = defineInformers<Watched>(
 );
 
 export interface CoreDns {
+  /** That of its image, without the `v`. */
+  readonly version: string;
   readonly conf: string;
   readonly env: Readonly<Record<string, string>>;
   blocks: readonly ServerBlock[];
@@ -87,7 +91,6 @@ type Args = ContextArgs<CoreDns>;
 
 /** The plugins that serve HTTP, with their default ports. */
 const HTTP_PORTS = { health: 8080, ready: 8181, prometheus: 9153 } as const;
-const VERSION = 'CoreDNS-1.14.2';
 const NOT_SIMULATED = 64;
 /** Maximum wait for the API server before it serves anyway. */
 const STARTUP_MS = 5_000;
@@ -159,9 +162,10 @@ export const corednsProgram: Program = {
   cpu: { idleMillis: 1, eventUs: 300 },
   machine: corednsMachine,
   saving: { version: 1, holdsData: false },
-  init: ({ args, env }): CoreDns => {
+  init: ({ args, env, config }): CoreDns => {
     const at = args.indexOf('-conf');
     return {
+      version: /\d+\.\d+\.\d+/.exec(imageTagOf(config))?.[0] ?? releaseOf(KUBERNETES_VERSION).coredns.slice(1),
       conf: at < 0 ? 'Corefile' : (args[at + 1] ?? ''),
       env,
       blocks: [],
@@ -220,7 +224,7 @@ function readCorefile(io: Io, text: string, path: string): CorefileResult {
 function serve({ context: { me, io } }: Args): void {
   listenForQueries(me, io);
   for (const { zones, port } of me.blocks) for (const zone of zones) io.log(`${zone}.:${port}`);
-  io.log(VERSION);
+  io.log(`CoreDNS-${me.version}`);
   io.log('linux/amd64, go1.26.1, ');
   const upstream = plugin(me, 'loop') === undefined ? undefined : upstreamsOf(plugin(me, 'forward'), io.readFile)[0];
   if (upstream === undefined) return;
@@ -292,7 +296,7 @@ function onRequest(me: CoreDns, io: Io, event: RequestEvent): void {
       return;
     }
     case httpPort(me, 'prometheus'):
-      io.reply(call, http(event.body, '/metrics', dnsMetrics(me.counts)));
+      io.reply(call, http(event.body, '/metrics', dnsMetrics(me.counts, me.version)));
       return;
     default:
       onQuery(me, io, event);

@@ -20,7 +20,7 @@ export function countAnswer({ answers }: DnsCounts, code: string): void {
   answers.set(code, (answers.get(code) ?? 0) + 1);
 }
 
-export function dnsMetrics({ questions, answers }: DnsCounts): string {
+export function dnsMetrics({ questions, answers }: DnsCounts, version: string): string {
   const server = 'dns://:53';
   const zone = { view: '', zone: '.' };
   return (
@@ -29,7 +29,7 @@ export function dnsMetrics({ questions, answers }: DnsCounts): string {
       gauge(
         'coredns_build_info',
         "A metric with a constant '1' value labeled by version, revision, and goversion from which CoreDNS was built.",
-        [{ labels: { goversion: 'go1.26.1', version: '1.14.2' }, value: 1 }],
+        [{ labels: { goversion: 'go1.26.1', version }, value: 1 }],
       ),
       counter(
         'coredns_dns_requests_total',

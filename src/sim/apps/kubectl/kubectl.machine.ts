@@ -1,4 +1,5 @@
 /** `kubectl` in a container: the same code as on the laptop, with the permissions of the pod's service account. */
+
 import type { ApiConnection, CommandContext, ConnectionTarget, ForwarderOutput } from '../../k8s/kubectl/client.ts';
 import { addressOf, type Caller, connectionTo, type ReplyChunk, tlsOf, toWire } from '../../k8s/kubectl/connection.ts';
 import { KubectlError, RawExit } from '../../k8s/kubectl/errors.ts';
@@ -12,6 +13,7 @@ import type { Context } from '../../kernel/run-machine.ts';
 import { plainServer } from '../../kernel/statechart.ts';
 import { isFirstProcess } from '../../lib/linux/process-config.ts';
 import { MILLISECOND } from '../../lib/units.ts';
+import { KUBERNETES_VERSION } from '../../lib/versions/releases.ts';
 import { type ContainerProcessConfig, containerConfigOf } from '../../linux/container/container-process.ts';
 import { terminalOf } from '../../linux/container/terminal.ts';
 import { containerFiles } from '../shared/container-files.ts';
@@ -39,7 +41,7 @@ type KubectlEvent =
   | { readonly type: 'STDIN'; readonly text: string }
   | { readonly type: 'STDIN_EOF' };
 
-const USER_AGENT = 'kubectl/v1.36.2';
+const USER_AGENT = `kubectl/${KUBERNETES_VERSION}`;
 const INPUT = 'input';
 const EXITED = 'exited';
 

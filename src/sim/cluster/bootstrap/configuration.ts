@@ -5,9 +5,9 @@
 
 import type { ClusterDns } from '../../addons/coredns/manifest.ts';
 import { formatGoDuration } from '../../lib/time/time.ts';
+import { releaseOf } from '../../lib/versions/releases.ts';
 import { sorted, yamlOf } from '../../lib/yaml/sorted-yaml.ts';
 import { API_PORT, controlPlaneEndpoint, serviceIp } from '../spec/hosts.ts';
-import { KUBERNETES_VERSION, releaseOf } from '../spec/releases.ts';
 import type { ClusterSpec, FlaggedComponent, HostSpec } from '../spec/spec.ts';
 
 export interface ClusterConfiguration {
@@ -62,7 +62,7 @@ export interface ControlPlaneNode extends Pick<HostSpec, 'name' | 'ip'> {
 
 export function configurationOf(spec: ClusterSpec): ClusterConfiguration {
   return {
-    kubernetesVersion: spec.kubernetesVersion ?? KUBERNETES_VERSION,
+    kubernetesVersion: spec.kubernetesVersion,
     controlPlaneEndpoint: spec.controlPlanes > 1 ? controlPlaneEndpoint(spec) : '',
     imageRepository: 'registry.k8s.io',
     podSubnet: spec.cidrs.pods,

@@ -70,7 +70,7 @@ export function kubeProxyConfiguration({ podSubnet }: ClusterConfiguration): str
     },
     kind: 'KubeProxyConfiguration',
     metricsBindAddress: '',
-    mode: '',
+    mode: 'iptables',
     nodePortAddresses: null,
     oomScoreAdj: null,
     portRange: '',

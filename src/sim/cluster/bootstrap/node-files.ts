@@ -12,10 +12,10 @@ import { SWAPS_HEADER } from '../../kernel/files/swap.ts';
 import { nextUint32, randomStream } from '../../kernel/random.ts';
 import { isIpv6 } from '../../lib/address.ts';
 import { type InstalledPackage, PACKAGE_LIST, writePackageList } from '../../lib/linux/packages.ts';
+import { minorOf } from '../../lib/versions/releases.ts';
 import { yamlOf } from '../../lib/yaml/sorted-yaml.ts';
 import { allHostsOf, serviceIp } from '../spec/hosts.ts';
 import { WORKER } from '../spec/named-clusters.ts';
-import { KUBERNETES_VERSION, minorOf } from '../spec/releases.ts';
 import type { ClusterSpec, HostSpec } from '../spec/spec.ts';
 import { type ClusterConfiguration, configurationOf } from './configuration.ts';
 import { repositoryFiles } from './package-repository.ts';
@@ -29,7 +29,7 @@ export function nodeFiles(spec: ClusterSpec, host: HostSpec): Record<string, str
     ...preparedFiles(spec, host),
     ...(host.podCidr === '' ? {} : { [BRIDGE_CONFIG]: cniConfig(host) }),
     ...cniPlugins(),
-    ...(spec.kubernetesVersion === undefined ? {} : packageFiles(spec.kubernetesVersion)),
+    ...packageFiles(spec.kubernetesVersion),
     '/var/lib/kubelet/config.yaml': kubeletConfiguration(configurationOf(spec)),
     '/var/lib/kubelet/kubeadm-flags.env': `KUBELET_KUBEADM_ARGS="${kubeletFlags(spec, host).join(' ')}"\n`,
   };
@@ -44,7 +44,7 @@ export function bareNodeFiles(spec: ClusterSpec, host: HostSpec): Record<string,
     '/etc/fstab': FILE_SYSTEMS,
     '/etc/modules-load.d/k8s.conf': 'overlay\nbr_netfilter\n',
     '/etc/sysctl.d/k8s.conf': 'net.ipv4.ip_forward = 1\n',
-    ...packageFiles(spec.kubernetesVersion ?? KUBERNETES_VERSION),
+    ...packageFiles(spec.kubernetesVersion),
   };
 }
 
@@ -65,7 +65,7 @@ function cniPlugins(): Record<string, string> {
 }
 
 /** The list of installed packages, and the repository of their minor version. */
-function packageFiles(version: string): Record<string, string> {
+export function packageFiles(version: string): Record<string, string> {
   return {
     [PACKAGE_LIST]: writePackageList(packagesOf(version)),
     ...repositoryFiles(minorOf(version)),

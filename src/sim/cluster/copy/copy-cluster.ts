@@ -9,10 +9,10 @@ import type { Container, Node, Pod } from '../../k8s/api/types.ts';
 import { text } from '../../lib/fields.ts';
 import type { Language } from '../../lib/language.ts';
 import { WHERE_TO_REPORT } from '../../lib/project-address.ts';
+import { KUBERNETES_VERSION, minorOf, releaseOf, versionsOf } from '../../lib/versions/releases.ts';
 import { keepTrial } from '../save/boot-snapshot.ts';
 import type { ClusterCopy } from '../spec/copy.ts';
 import { SMALL } from '../spec/named-clusters.ts';
-import { KUBERNETES_VERSION, minorOf, RELEASES, versionsOf } from '../spec/releases.ts';
 import type { ClusterSpec } from '../spec/spec.ts';
 import { defineCustomResources } from './custom-resources.ts';
 import { all, allObjects, containersOf, type Dump, nameOf, note, put } from './dump.ts';
@@ -167,7 +167,7 @@ function clusterOf(dump: Dump): CopySpec {
     workers: machines.length - controlPlanes,
     cidrs: { ...SMALL.cidrs, pods: podRange, services },
     domain: kubeadmSetting(dump, 'dnsDomain') ?? SMALL.domain,
-    ...versionOf(dump),
+    kubernetesVersion: versionOf(dump),
     flags: {
       // A control plane that is no node has no kube-proxy, and so cannot reach cluster IPs.
       ...(machines[0]?.isHidden && { 'kube-apiserver': { 'enable-aggregator-routing': 'true' } }),
@@ -177,15 +177,14 @@ function clusterOf(dump: Dump): CopySpec {
 }
 
 /** The version of the API server, else of the kubelets, if it is simulated; else the nearest one. */
-function versionOf(dump: Dump): Pick<ClusterSpec, 'kubernetesVersion'> {
+function versionOf(dump: Dump): string {
   const server = all<Pod>(dump, 'Pod').find(isApiServer)?.spec.containers[0]?.image;
   const kubelets = all<Node>(dump, 'Node').map((node) => text(node, 'status', 'nodeInfo', 'kubeletVersion'));
   const [given] = /v1\.\d+\.\d+/.exec([server, ...kubelets].join()) ?? [];
-  if (given === undefined) return {};
-  const nearest = Object.values(RELEASES).find((release) => minorOf(release) >= minorOf(given)) ?? KUBERNETES_VERSION;
-  const version = versionsOf(minorOf(given)).includes(given) ? given : nearest;
+  if (given === undefined) return KUBERNETES_VERSION;
+  const version = versionsOf(minorOf(given)).includes(given) ? given : releaseOf(given).version;
   if (version !== given) note(dump, 'version', `${given} → ${version}`);
-  return version === KUBERNETES_VERSION ? {} : { kubernetesVersion: version };
+  return version;
 }
 
 /** The pod's system app, or the keys of its containers that are not ready. */

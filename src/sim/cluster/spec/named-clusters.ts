@@ -1,4 +1,5 @@
 /** The clusters that `--cluster NAME` and lessons choose by name. */
+import { KUBERNETES_VERSION } from '../../lib/versions/releases.ts';
 import type { ClusterSpec, HostCapacity } from './spec.ts';
 
 export const CONTROL_PLANE: HostCapacity = { cpu: '2', memory: '4Gi', disk: '40Gi', pods: 110 };
@@ -10,6 +11,7 @@ export const SMALL: ClusterSpec = {
   capacity: { controlPlane: CONTROL_PLANE, worker: WORKER, hosts: {} },
   zones: [],
   cidrs: { pods: '10.244.0.0/16', services: '10.96.0.0/12', nodeMask: 24 },
+  kubernetesVersion: KUBERNETES_VERSION,
   domain: 'cluster.local',
   latencies: { networkUs: 300, jitterUs: 200, fsyncUs: 800, registryMegabytesPerSecond: 50 },
   flags: {},

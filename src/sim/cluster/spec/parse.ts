@@ -18,12 +18,12 @@ import {
   scalar,
 } from '../../lib/schema/shape.ts';
 import { formatFieldError, rootOf, type SchemaError, YamlPosition } from '../../lib/schema/yaml-position.ts';
+import { KUBERNETES_VERSION, minorOf, RELEASES, versionsOf } from '../../lib/versions/releases.ts';
 import { booleanOf, readSettings } from '../../lib/yaml/settings.ts';
 import { namesOtherAddons, optionalAddons } from './addons.ts';
 import { allHostsOf, IPV6_NODE_MASK, MAX_WORKERS_OF_TWO } from './hosts.ts';
 import { CONTROL_PLANE, NAMED_CLUSTERS, SMALL, WORKER } from './named-clusters.ts';
 import { readOwnImages } from './own-images.ts';
-import { KUBERNETES_VERSION, RELEASES } from './releases.ts';
 import { type ClusterSpec, FLAGGED_COMPONENTS, type HostCapacity } from './spec.ts';
 import { warningsOf } from './warnings.ts';
 
@@ -92,7 +92,7 @@ function readSpec(root: YamlPosition): ClusterSpec {
     ...(given.network === 'none' && { network: 'none' }),
     // Bare machines have no pod network either.
     ...(given.machines === 'bare' && { machines: 'bare', network: 'none' }),
-    ...(kubernetesVersion !== KUBERNETES_VERSION && { kubernetesVersion }),
+    kubernetesVersion,
     domain: given.domain,
     latencies: { ...SMALL.latencies, ...given.latencies },
     flags: given.flags,
@@ -205,7 +205,9 @@ const clusterFile = fields('A cluster', {
   }),
   network: optional(choice('The pod network', ['bridge', 'none'])),
   machines: optional(choice('Whether kubeadm has run', ['ready', 'bare'])),
-  kubernetesVersion: optional(scalar(Object.values(RELEASES).join(' or '), versionOf)),
+  kubernetesVersion: optional(
+    scalar(`${RELEASES.map(({ version }) => version).join(' or ')}, or an earlier patch of one`, versionOf),
+  ),
   // A wrong value gets only a warning.
   domain: custom('The DNS domain', ({ value }) => (typeof value === 'string' ? value : SMALL.domain)),
   latencies: givenFields('Delays and speeds', {
@@ -305,9 +307,8 @@ function readCoreDns(place: YamlPosition): ClusterSpec['addons']['coredns'] {
 
 /** Accepts a minor version, which stands for its newest patch. */
 function versionOf(value: unknown): string | undefined {
-  return Object.entries(RELEASES).find(([minor, newest]) =>
-    [minor, `v${minor}`, newest, newest.slice(1)].includes(String(value)),
-  )?.[1];
+  const wanted = String(value).replace(/^v?/, 'v');
+  return versionsOf(minorOf(wanted)).find((version) => version === wanted || version.startsWith(`${wanted}.`));
 }
 
 /** Allowed prefix lengths of a range. */

@@ -67,8 +67,8 @@ export interface ClusterSpec {
   readonly network?: 'bridge' | 'none' | undefined;
   /** `bare`: the machines have a container runtime, kubelet and kubeadm, but nobody has run `kubeadm init`. Default: a running cluster. */
   readonly machines?: 'bare' | undefined;
-  /** `v1.35.4`; by default the newest version. */
-  readonly kubernetesVersion?: string | undefined;
+  /** The version with which the cluster began, as `vX.Y.Z`. */
+  readonly kubernetesVersion: string;
   readonly domain: string;
   readonly latencies: {
     /** One-way latency between two machines. */

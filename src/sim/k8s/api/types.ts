@@ -2,7 +2,7 @@
  * TypeScript types of Kubernetes objects in their JSON form (JSON names, RFC 3339 times, quantities as strings).
  * Only fields that the simulation reads are declared; all others are kept unchanged.
  * Objects are immutable, because stores, caches and messages share them by reference. A change creates a new object.
- * @source staging/src/k8s.io/api of Kubernetes v1.36
+ * @source staging/src/k8s.io/api
  */
 
 export type * from './types/access.ts';

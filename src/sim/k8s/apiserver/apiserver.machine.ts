@@ -1,6 +1,6 @@
 /**
  * kube-apiserver: reads flags and files, fills its watch cache from etcd, creates the objects every cluster has, then serves.
- * While etcd is unreachable it is not ready and writes fail; it keeps reconnecting. Models cmd/kube-apiserver and pkg/controlplane of Kubernetes v1.36.
+ * While etcd is unreachable it is not ready and writes fail; it keeps reconnecting. Models cmd/kube-apiserver and pkg/controlplane.
  */
 
 import type { CancelledEvent, FileChangedEvent, RequestEvent, SignalEvent } from '../../kernel/events.ts';

@@ -13,6 +13,7 @@ import type { Ledger } from '../api/managed-fields/ledger.ts';
 import type { EtcdId, TxnRequest } from '../api/protocols/etcd.ts';
 import type { Selector } from '../api/selector.ts';
 import type { KubeObject, PodDisruptionBudget, PolicyRule, Status, WatchEvent } from '../api/types.ts';
+import { imageTagOf } from '../client/settings/program-version.ts';
 import type { PodSecuritySettings } from './admit/admission-configuration.ts';
 import type { HookRound } from './admit/webhooks.ts';
 import type { Audit, AuditEntry } from './audit/audit.ts';
@@ -32,8 +33,9 @@ export interface ApiServer {
   readonly args: readonly string[];
   readonly ip: string;
   readonly host: string;
-  /** `v1.36.2` */
-  readonly version: string;
+  readonly imageTag: string;
+  /** Empty until it has started. */
+  version: string;
   /** Set once the flags have been parsed. */
   options: ServerOptions;
   credentials: Credentials;
@@ -361,18 +363,13 @@ export interface HeldRule {
   readonly by: string;
 }
 
-/** The version is the tag of the container's image; a binary outside a container is the newest. */
-function versionOf(config: unknown): string {
-  const tag = typeof config === 'object' && config !== null && 'tag' in config ? config.tag : undefined;
-  return typeof tag === 'string' && /^v\d+\.\d+\.\d+$/.test(tag) ? tag : 'v1.36.2';
-}
-
 export function createMemory(start: ProcessStart, options: ServerOptions): ApiServer {
   return {
     args: start.args,
     ip: start.ip,
     host: start.host,
-    version: versionOf(start.config),
+    imageTag: imageTagOf(start.config),
+    version: '',
     options,
     credentials: NO_CREDENTIALS,
     etcd: {

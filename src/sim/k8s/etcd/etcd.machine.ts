@@ -1,7 +1,7 @@
 /**
  * One etcd member, with the phases of its start and the raft roles as states. Every raft message is an event; the core in raft.ts decides, and the state follows it.
  * The server around it writes the log, applies entries, answers requests and serves watches.
- * Models etcd 3.6 as kubeadm runs it. @source etcd:server/etcdserver/raft.go, raft:raft.go
+ * Models etcd 3.7 as kubeadm runs it. @source etcd:server/etcdserver/raft.go, raft:raft.go
  */
 
 import type { Io } from '../../kernel/io.ts';
@@ -9,7 +9,7 @@ import type { Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { etcdErrors } from '../api/protocols/etcd.ts';
-import { ETCD_VERSION } from '../api/protocols/etcd-version.ts';
+import { imageTagOf } from '../client/settings/program-version.ts';
 import { armCompaction, autoCompact } from './auto-compaction.ts';
 import { armChecks, beginCheck, hashAnswered } from './corruption.ts';
 import { isRaftMessage, isReplyTo, type MemberEvent } from './events.ts';
@@ -379,16 +379,10 @@ export const etcdProgram: Program = {
   init: ({ args, env, config }): EtcdMemory => ({
     args,
     env,
-    version: versionOf(config),
+    imageTag: imageTagOf(config),
     server: undefined,
     search: undefined,
     checking: undefined,
     joining: undefined,
   }),
 };
-
-/** The etcd version, from the image tag: `3.5.24-0`, `v3.6.8`. */
-function versionOf(config: unknown): string {
-  const tag = typeof config === 'object' && config !== null && 'tag' in config ? String(config.tag) : '';
-  return /^v?(\d+\.\d+\.\d+)/.exec(tag)?.[1] ?? ETCD_VERSION;
-}

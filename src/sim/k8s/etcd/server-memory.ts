@@ -146,8 +146,7 @@ export interface Server {
 export interface EtcdMemory {
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
-  /** Version of this binary, such as `3.6.8`. */
-  readonly version: string;
+  readonly imageTag: string;
   /** Undefined until the flags are parsed and the cluster is known. */
   server: Server | undefined;
   /** Discovery in progress; see bootstrap.ts. */

@@ -178,7 +178,7 @@ export interface CommandContext {
   readonly signal?: { readonly aborted: boolean };
   /** Content of a URL outside the cluster; undefined if the simulation does not have it. */
   download?(url: string): string | undefined;
-  /** Version of kubectl, `v1.35.4`; by default the newest. */
+  /** Version of kubectl, `vX.Y.Z`; by default the newest. */
   readonly version?: string;
 }
 

@@ -5,6 +5,7 @@
 
 import { compactJson } from '../../lib/json-text.ts';
 import { formatMicroTime } from '../../lib/time/time.ts';
+import { KUBERNETES_VERSION } from '../../lib/versions/releases.ts';
 import { queryText } from '../api/http.ts';
 import type { Severity } from '../client/klog.ts';
 import { type ApiConnection, type HttpRequest, isFailure } from './client.ts';
@@ -67,7 +68,7 @@ function headersOf(request: HttpRequest): [string, string][] {
     'application/json;as=Table;v=v1;g=meta.k8s.io,application/json;as=Table;v=v1beta1;g=meta.k8s.io,application/json';
   const headers = new Map([
     ['Accept', request.accept === 'table' ? table : 'application/json'],
-    ['User-Agent', 'kubectl/v1.36.2 (linux/amd64) kubernetes/0000000'],
+    ['User-Agent', `kubectl/${KUBERNETES_VERSION} (linux/amd64) kubernetes/0000000`],
     ...(request.body === undefined ? [] : [['Content-Type', request.contentType ?? 'application/json'] as const]),
     ...Object.entries(request.headers ?? {}),
   ]);

@@ -155,7 +155,6 @@ export interface MachineInfo {
   readonly bootId: string;
   readonly kernelVersion: string;
   readonly osImage: string;
-  /** `v1.36.2` */
   readonly kubeletVersion: string;
 }
 

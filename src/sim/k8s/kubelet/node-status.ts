@@ -7,6 +7,7 @@ import { cpuMillisOf } from '../../kernel/cpu.ts';
 import type { Io } from '../../kernel/io.ts';
 import { installedVersion } from '../../lib/linux/packages.ts';
 import { formatGoDuration, formatTime } from '../../lib/time/time.ts';
+import { KUBERNETES_VERSION } from '../../lib/versions/releases.ts';
 import { featuresOfKubelet } from '../api/pods/declared-features.ts';
 import type { ContainerLimits } from '../api/protocols/cri.ts';
 import { quantityMilliValue, quantityValue } from '../api/quantity.ts';
@@ -14,7 +15,6 @@ import type { Condition, Node, NodeStatus, ResourceList, Taint } from '../api/ty
 import { isExtendedResource } from '../api/validation/pods/resource-validation.ts';
 import type { KubeletMemory, MachineInfo } from './memory.ts';
 
-const VERSION = 'v1.36.2';
 const RUNTIME_DOWN_MS = 30_000;
 const RELIST_THRESHOLD_MS = 180_000;
 
@@ -31,7 +31,7 @@ export function readMachine(io: Io): MachineInfo {
     bootId: read('/proc/sys/kernel/random/boot_id').trim(),
     kernelVersion: read('/proc/sys/kernel/osrelease').trim(),
     osImage: /^PRETTY_NAME="(.*)"$/m.exec(read('/etc/os-release'))?.[1] ?? 'Linux',
-    kubeletVersion: installedVersion(io.readFile, 'kubelet') ?? VERSION,
+    kubeletVersion: installedVersion(io.readFile, 'kubelet'),
   };
 }
 
@@ -154,7 +154,7 @@ export function nodeConditions(me: KubeletMemory, io: Io, diskPressure: boolean)
 export function nodeStatus(me: KubeletMemory, conditions: readonly Condition[]): NodeStatus {
   const { machine, config } = me;
   const hasVolumes = me.volumesInUse.size > 0 || (me.node?.status?.volumesInUse ?? []).length > 0;
-  const declaredFeatures = featuresOfKubelet(machine?.kubeletVersion ?? VERSION);
+  const declaredFeatures = featuresOfKubelet(machine?.kubeletVersion ?? KUBERNETES_VERSION);
   return {
     ...nodeCapacity(me),
     conditions,
@@ -167,7 +167,7 @@ export function nodeStatus(me: KubeletMemory, conditions: readonly Condition[]):
       kernelVersion: machine?.kernelVersion ?? '',
       osImage: machine?.osImage ?? '',
       containerRuntimeVersion: 'containerd://2.2.1',
-      kubeletVersion: machine?.kubeletVersion ?? VERSION,
+      kubeletVersion: machine?.kubeletVersion ?? KUBERNETES_VERSION,
       kubeProxyVersion: '',
       operatingSystem: 'linux',
       architecture: 'amd64',

@@ -7,6 +7,7 @@ import type { Io } from '../../kernel/io.ts';
 import { parseCertificates } from '../../lib/certificates/certificate.ts';
 import { formatTime } from '../../lib/time/time.ts';
 import { SECOND } from '../../lib/units.ts';
+import { KUBERNETES_VERSION, minorOf } from '../../lib/versions/releases.ts';
 import { podQosClass } from '../api/pods/pod-resources.ts';
 import type { ContainerStats } from '../api/protocols/cri.ts';
 import { nodeMemory, usedBytes as usedMemory } from '../api/protocols/node-memory.ts';
@@ -119,6 +120,7 @@ export function cadvisorMetrics(me: KubeletMemory, stats: readonly ContainerStat
 
 /** Metrics of the kubelet itself. */
 export function kubeletMetrics(me: KubeletMemory, io: Io): string {
+  const version = me.machine?.kubeletVersion ?? KUBERNETES_VERSION;
   const gauge = (name: string, help: string, value: number, labels: Sample['labels'] = {}): MetricFamily => ({
     name,
     type: 'gauge',
@@ -155,9 +157,9 @@ export function kubeletMetrics(me: KubeletMemory, io: Io): string {
         'kubernetes_build_info',
         "[ALPHA] A metric with a constant '1' value labeled by major, minor, git version, git commit, git tree state, build date, Go version, and compiler from which Kubernetes was built, and platform on which it is running.",
         1,
-        { git_version: 'v1.36.2', major: '1', minor: '36', platform: 'linux/amd64' },
+        { git_version: version, major: '1', minor: String(minorOf(version)), platform: 'linux/amd64' },
       ),
-      featureMetric(),
+      featureMetric(version),
       gauge(
         'process_start_time_seconds',
         '[ALPHA] Start time of the process since unix epoch in seconds.',

@@ -59,11 +59,12 @@ export type ConfigurationResult =
 export function readConfiguration(
   flags: ParsedFlags,
   readFile: (path: string) => string | undefined,
+  version: string,
 ): ConfigurationResult {
   const path = flagText(flags, 'config');
-  const read = path === '' ? fromFlags(flags) : fromFile(path, readFile(path));
+  const read = path === '' ? fromFlags(flags) : fromFile(path, readFile(path), version);
   if (!read.ok) return { ok: false, error: `failed complete: ${read.error}` };
-  const gates = checkGates(flagList(flags, 'feature-gates'));
+  const gates = checkGates(flagList(flags, 'feature-gates'), version);
   if (typeof gates === 'string') return { ok: false, error: `failed complete: ${gates}` };
   let configuration = {
     ...read.configuration,
@@ -117,12 +118,12 @@ const SCHEME: Scheme = {
 /** Cached, because all nodes of a cluster have the same file. */
 const decoded = memoByText(20, (text) => ({ file: decodeDocument(text, SCHEME, PROXY_FIELDS) }));
 
-function fromFile(path: string, text: string | undefined): ConfigurationResult {
+function fromFile(path: string, text: string | undefined, version: string): ConfigurationResult {
   if (text === undefined) return { ok: false, error: `open ${path}: no such file or directory` };
   const { file } = decoded(text);
   if (typeof file === 'string') return { ok: false, error: `failed to decode: ${file}` };
   const { fields: root, complaints, unsimulated } = file;
-  const gates = checkGates(gatesOfFile(fields(root['featureGates'])));
+  const gates = checkGates(gatesOfFile(fields(root['featureGates'])), version);
   if (typeof gates === 'string') return { ok: false, error: gates };
   const connection = fields(root['clientConnection']);
   const iptables = fields(root['iptables']);

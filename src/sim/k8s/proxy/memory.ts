@@ -35,6 +35,7 @@ export type OwnEvent =
 
 export interface KubeProxy {
   readonly args: readonly string[];
+  readonly imageTag: string;
   configuration: ProxyConfiguration | undefined;
   cleanup: boolean;
   nodeName: string;

@@ -21,6 +21,7 @@ import {
 import type { Change } from '../client/informer.ts';
 import { klog, klogValue } from '../client/klog.ts';
 import { hostLinks } from '../client/netlink.ts';
+import { imageTagOf, programVersion } from '../client/settings/program-version.ts';
 import { reportUnsimulated } from '../client/settings/unsimulated.ts';
 import { readConfiguration } from './configuration.ts';
 import { configOf } from './derive-node-config.ts';
@@ -227,8 +228,9 @@ export const proxyProgram: Program = {
   help: proxyHelp,
   cpu: { idleMillis: 1, eventUs: 1_000 },
   machine: proxyMachine,
-  init: ({ args }): KubeProxy => ({
+  init: ({ args, config }): KubeProxy => ({
     args,
+    imageTag: imageTagOf(config),
     configuration: undefined,
     cleanup: false,
     nodeName: '',
@@ -259,7 +261,7 @@ function readFlags({ context: { me, io } }: Args): void {
   for (const warning of warnings) io.log(warning);
   const path = flags.values.get('config') ?? '';
   if (path !== '') io.watchFiles(path);
-  const read = readConfiguration(flags, (file) => io.readFile(file));
+  const read = readConfiguration(flags, (file) => io.readFile(file), programVersion(me.imageTag, io));
   if (!read.ok) {
     fail(io, read.error);
     return;

@@ -1,4 +1,4 @@
-/** The flags and the configuration file of kube-scheduler v1.36. @source cmd/kube-scheduler/app/options, staging/src/k8s.io/kube-scheduler/config/v1 */
+/** The flags and the configuration file of kube-scheduler. @source cmd/kube-scheduler/app/options, staging/src/k8s.io/kube-scheduler/config/v1 */
 import { flagTableOf } from '../../lib/flags/settings.ts';
 import type { Support } from '../../lib/flags/support.ts';
 import {
@@ -48,7 +48,7 @@ export const SCHEDULER_FIELDS: Support = {
     [NO_SOCKETS]: 'clientConnection.acceptContentTypes clientConnection.contentType',
     [ONLY_TUNING]: 'parallelism:int delayCacheUntilActive:bool',
   },
-  notSimulated: `extenders:any profiles.plugins.placementGenerate:any profiles.plugins.placementScore:any`,
+  notSimulated: `extenders:any profiles.plugins.placementGenerate:any profiles.plugins.placementScore:any profiles.plugins.podGroupPostFilter:any`,
   goTypes: {
     clientConnection: 'v1alpha1.ClientConnectionConfiguration',
     leaderElection: 'v1alpha1.LeaderElectionConfiguration',

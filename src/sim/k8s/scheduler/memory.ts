@@ -71,6 +71,7 @@ export interface Preemption {
 
 export interface Scheduler {
   readonly args: readonly string[];
+  readonly imageTag: string;
   readonly env: Readonly<Record<string, string>>;
   settings: SchedulerSettings | undefined;
   /** Limited by --kube-api-qps: for bindings and status updates. */

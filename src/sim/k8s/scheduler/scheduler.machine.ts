@@ -18,6 +18,7 @@ import { klog } from '../client/klog.ts';
 import { type ElectionEvent, electionEvent, startElection } from '../client/leader-election.ts';
 import { accessEvent } from '../client/metrics-access.ts';
 import { seriesRecorderEvent } from '../client/series-recorder.ts';
+import { imageTagOf, programVersion } from '../client/settings/program-version.ts';
 import {
   type BindTimeoutEvent,
   bindingCycleMachine,
@@ -59,7 +60,7 @@ export const schedulerMachine = setup({
   actions: {
     readFlags: ({ context: { me, io } }) => startUp(me, io),
     startInformers: ({ context: { me, io } }) => {
-      klog(io, 'I', 'server.go:175', '"Starting Kubernetes Scheduler" version="v1.36.2"');
+      klog(io, 'I', 'server.go:175', `"Starting Kubernetes Scheduler" version="${programVersion(me.imageTag, io)}"`);
       if (me.freeClient !== undefined) informers.start(me.caches, me.freeClient, io);
     },
     campaign: ({ context: { me, io } }) => {
@@ -185,6 +186,7 @@ export const schedulerProgram: Program = {
   innerMachines: [schedulingCycleMachine, bindingCycleMachine],
   init: (start): Scheduler => ({
     args: start.args,
+    imageTag: imageTagOf(start.config),
     env: start.env,
     settings: undefined,
     client: undefined,

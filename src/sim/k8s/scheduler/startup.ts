@@ -16,6 +16,7 @@ import { createElection } from '../client/leader-election.ts';
 import { createSeriesRecorder } from '../client/series-recorder.ts';
 import { delegationProblem } from '../client/settings/common-checks.ts';
 import { checkGates } from '../client/settings/feature-gates.ts';
+import { programVersion } from '../client/settings/program-version.ts';
 import { reportUnsimulated } from '../client/settings/unsimulated.ts';
 import { DEFAULT_GATES, type KubeSchedulerConfiguration, profileError, resolveConfiguration } from './configuration.ts';
 import { parseConfiguration, type SchedulerFile } from './configuration-file.ts';
@@ -40,7 +41,7 @@ export function startUp(me: Scheduler, io: Io): void {
 }
 
 function prepare(me: Scheduler, io: Io, flags: ParsedFlags): string | undefined {
-  const switched = checkGates(flagText(flags, 'feature-gates').split(','));
+  const switched = checkGates(flagText(flags, 'feature-gates').split(','), programVersion(me.imageTag, io));
   if (typeof switched === 'string') return switched;
   const given = readConfiguration(io, flagText(flags, 'config'));
   if (!given.ok) return given.error;

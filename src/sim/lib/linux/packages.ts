@@ -1,10 +1,11 @@
-/** The packages of a Debian machine, as /var/lib/dpkg/status lists them. Machines of the named clusters lack the file: they have the newest packages. */
+/** The packages of a Debian machine, as /var/lib/dpkg/status lists them. */
+import { KUBERNETES_VERSION } from '../versions/releases.ts';
 
 export const PACKAGE_LIST = '/var/lib/dpkg/status';
 
 export interface InstalledPackage {
   readonly name: string;
-  /** `1.36.2-1.1` */
+  /** As Debian writes it: `2.2.1-1`. */
   readonly version: string;
   readonly isHeld: boolean;
 }
@@ -28,9 +29,9 @@ export function writePackageList(packages: readonly InstalledPackage[]): string 
     .join('');
 }
 
-/** @returns the version of an installed program, such as `v1.35.4`; undefined if the list does not say */
-export function installedVersion(read: (path: string) => string | undefined, name: string): string | undefined {
+/** @returns the version of a program of Kubernetes, as `vX.Y.Z`; the newest if the list does not say, as on the laptop */
+export function installedVersion(read: (path: string) => string | undefined, name: string): string {
   const text = read(PACKAGE_LIST);
   const found = text === undefined ? undefined : readPackageList(text).find((each) => each.name === name)?.version;
-  return found === undefined || found === '' ? undefined : `v${found.replace(/-.*/, '')}`;
+  return found === undefined || found === '' ? KUBERNETES_VERSION : `v${found.replace(/-.*/, '')}`;
 }

@@ -1,4 +1,5 @@
 /** What containerd keeps on disk: images, sandboxes and containers. It survives restarts of containerd and of the node. */
+
 import { ORIGINAL_NODE_FILE, type OriginalNode, parseCopyFile } from '../../k8s/api/protocols/copied-node.ts';
 import type {
   ContainerConfig,
@@ -9,7 +10,8 @@ import type {
   SandboxConfig,
 } from '../../k8s/api/protocols/cri.ts';
 import type { Io } from '../../kernel/io.ts';
-import { type ImageConfig, imageRegistry, PREPULLED, type RegistryImage } from './images.ts';
+import { installedVersion } from '../../lib/linux/packages.ts';
+import { type ImageConfig, imageRegistry, prepulledImages, type RegistryImage } from './images.ts';
 
 export const CONTAINERD_DISK = '/var/lib/containerd';
 
@@ -85,7 +87,9 @@ export function containerdDisk(io: Io): ContainerdDisk {
     };
     // A machine that belongs to no cluster has no images yet.
     const isBare = io.readFile('/var/lib/kubelet/config.yaml') === undefined;
-    for (const name of isBare ? [] : [...PREPULLED, ...staticPodImages(io)]) {
+    for (const name of isBare
+      ? []
+      : [...prepulledImages(installedVersion(io.readFile, 'kubelet')), ...staticPodImages(io)]) {
       const found = imageRegistry(io).lookUpPublic(name);
       if (found.ok) storeImage(disk, found.image);
     }

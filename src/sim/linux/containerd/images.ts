@@ -1,7 +1,9 @@
 /** What containerd knows of images, and how it asks the registries for them. `apps/catalogue/registry.ts` answers. */
+
 import type { OwnImage } from '../../k8s/api/protocols/own-image.ts';
 import type { Io } from '../../kernel/io.ts';
 import { isWithin } from '../../lib/paths.ts';
+import { releaseOf } from '../../lib/versions/releases.ts';
 
 /** Content, or content with a file mode for executables and secrets. */
 /** With a `target`, it is a symbolic link. */
@@ -78,11 +80,11 @@ export function imageRegistry<Image = RegistryImage>(io: Pick<Io, 'published'>):
 }
 
 /** Images that every node has from the start, besides those of its static pods, so that a cluster boots without pulling. */
-export const PREPULLED = [
-  'registry.k8s.io/pause:3.10.2',
-  'registry.k8s.io/kube-proxy:v1.36.2',
-  'registry.k8s.io/coredns/coredns:v1.14.2',
-];
+export function prepulledImages(version: string): string[] {
+  return ['pause:3.10.2', `kube-proxy:${version}`, `coredns/coredns:${releaseOf(version).coredns}`].map(
+    (image) => `registry.k8s.io/${image}`,
+  );
+}
 
 type MountedFiles = Readonly<Record<string, string>>;
 

@@ -1,11 +1,13 @@
 /** The API server does not start with wrong flags or files, and says what is wrong. */
+
 import { describe, expect, it } from 'vitest';
 import { readAuthorizationConfiguration } from '../../../../src/sim/k8s/apiserver/start/authorization-configuration.ts';
 import { parseOptions } from '../../../../src/sim/k8s/apiserver/start/options.ts';
+import { KUBERNETES_VERSION } from '../../../../src/sim/lib/versions/releases.ts';
 import { flagsWith } from './requests.ts';
 import { createWorld } from './world.ts';
 
-const parse = (flags: string) => parseOptions(flagsWith(...flags.split(' ')), '192.168.56.11');
+const parse = (flags: string) => parseOptions(flagsWith(...flags.split(' ')), '192.168.56.11', KUBERNETES_VERSION);
 
 describe('flags', () => {
   it.each([

@@ -1,14 +1,16 @@
 /** The defaults of kube-proxy's configuration and the errors with which it is refused, as in pkg/proxy/apis/config of v1.36. */
+
 import { expect, it } from 'vitest';
 import { readConfiguration } from '../../../../src/sim/k8s/proxy/configuration.ts';
 import { proxyFlags } from '../../../../src/sim/k8s/proxy/flags.ts';
 import { parseFlags } from '../../../../src/sim/lib/flags/flag-table.ts';
+import { KUBERNETES_VERSION } from '../../../../src/sim/lib/versions/releases.ts';
 
 const HEAD = 'apiVersion: kubeproxy.config.k8s.io/v1alpha1\nkind: KubeProxyConfiguration\n';
 
 function load(text: string, args = ['--config=/c']) {
   const parsed = parseFlags(proxyFlags, args);
-  return parsed.ok ? readConfiguration(parsed.flags, () => text) : parsed;
+  return parsed.ok ? readConfiguration(parsed.flags, () => text, KUBERNETES_VERSION) : parsed;
 }
 
 function errorOf(text: string, args?: string[]): string | undefined {

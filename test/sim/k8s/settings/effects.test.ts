@@ -1,4 +1,5 @@
 /** An entry that claims an effect must change what its component has read, and the component must use all that it has read. */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -13,6 +14,7 @@ import { PROXY_FIELDS, PROXY_FLAGS, proxyFlags } from '../../../../src/sim/k8s/p
 import { parseFlags } from '../../../../src/sim/lib/flags/flag-table.ts';
 import type { Support, SupportEntry } from '../../../../src/sim/lib/flags/support.ts';
 import type { JsonObject } from '../../../../src/sim/lib/is-record.ts';
+import { KUBERNETES_VERSION } from '../../../../src/sim/lib/versions/releases.ts';
 import { COMPONENT_TABLES } from '../../../rules/support/component-tables.ts';
 import { sampleText, withSample, withVerdict } from './samples.ts';
 
@@ -51,7 +53,7 @@ interface Reader {
 
 function readProxy(args: readonly string[], file?: JsonObject): object | string {
   const parsed = parseFlags(proxyFlags, args);
-  const read = parsed.ok ? readConfiguration(parsed.flags, () => JSON.stringify(file)) : parsed;
+  const read = parsed.ok ? readConfiguration(parsed.flags, () => JSON.stringify(file), KUBERNETES_VERSION) : parsed;
   return read.ok ? read.configuration : read.error;
 }
 
@@ -69,7 +71,7 @@ const READERS: Readonly<Record<string, Reader>> = {
         '--service-account-key-file=a',
         '--service-account-signing-key-file=a',
       ];
-      const read = parseOptions([...required, ...flags], '192.168.0.1');
+      const read = parseOptions([...required, ...flags], '192.168.0.1', KUBERNETES_VERSION);
       return read.ok ? read.options : read.error;
     },
     needs: {

@@ -7,6 +7,7 @@ import { findEntry, ignoredNotices, type Support } from '../../../../sim/lib/fla
 import { resolvePath } from '../../../../sim/lib/paths.ts';
 import { type CommandIo, fail, notSimulated } from '../../context/command.ts';
 import { machineOf } from '../../context/machine-state.ts';
+import { versionOf } from '../kubeadm/installed.ts';
 import { exec, pull, removeContainers, removeImages, removePods, stopContainers, stopPods } from './change.ts';
 import { CrictlError, callRuntime, short } from './client.ts';
 import { createContainer, runPod, startContainers } from './create.ts';
@@ -71,7 +72,7 @@ async function dispatch(args: readonly string[], io: CommandIo): Promise<number>
   const globals = flagsOf('crictl', CRICTL_FLAGS, args, io);
   const [word = 'help', ...rest] = globals.operands;
   const verb = word === 'image' || word === 'img' ? 'images' : word;
-  if (globals.has('--version')) return print(io, 'crictl version v1.36.0\n');
+  if (globals.has('--version')) return print(io, `crictl version ${versionOf(io, 'cri-tools')}\n`);
   if (globals.has('--help') || verb === 'help' || verb === 'h')
     return print(
       io,

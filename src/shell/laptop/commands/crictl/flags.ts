@@ -1,4 +1,4 @@
-/** The commands of crictl 1.36 and their flags. @source sigs.k8s.io/cri-tools cmd/crictl */
+/** The commands of crictl and their flags. @source sigs.k8s.io/cri-tools cmd/crictl */
 import type { Support } from '../../../../sim/lib/flags/support.ts';
 
 export const CRICTL_FLAGS: Support = {

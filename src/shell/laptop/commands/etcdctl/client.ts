@@ -8,6 +8,7 @@ import {
   type EtcdResult,
   etcdErrors,
 } from '../../../../sim/k8s/api/protocols/etcd.ts';
+import { ETCD_VERSION } from '../../../../sim/k8s/api/protocols/etcd-version.ts';
 import type { ClientTls } from '../../../../sim/kernel/io.ts';
 import { resolvePath } from '../../../../sim/lib/paths.ts';
 import type { CommandIo } from '../../context/command.ts';
@@ -261,7 +262,7 @@ function warn(io: CommandIo, endpoint: string, method: string, code: string, mes
     level: 'warn',
     ts: `${new Date(io.gateway.now(io.host)).toISOString().replace('Z', '')}000Z`,
     logger: 'etcd-client',
-    caller: 'v3@v3.6.8/retry_interceptor.go:65',
+    caller: `v3@v${ETCD_VERSION}/retry_interceptor.go:65`,
     msg: 'retrying of unary invoker failed',
     target: `etcd-endpoints://0xc0002fe000/${addressOf(endpoint)}`,
     method: `/etcdserverpb.${service}/${method}`,

@@ -1,5 +1,5 @@
 /**
- * `etcdctl` 3.6 and `etcdutl`: finds the command, reads its flags and ETCDCTL_* variables, runs it and returns etcdctl's exit status.
+ * `etcdctl` and `etcdutl`: finds the command, reads its flags and ETCDCTL_* variables, runs it and returns etcdctl's exit status.
  * @source etcd:etcdctl/ctlv3/ctl.go, etcd:pkg/cobrautl/error.go
  */
 import { versionLines } from '../../../../sim/k8s/api/protocols/etcd-version.ts';
@@ -18,9 +18,10 @@ import {
   parseOptions,
 } from './options.ts';
 import { hexFields } from './print.ts';
-import { commandUsage, groupUsage } from './usage.ts';
+import { commandHelp, commandUsage, globalOptions, groupHelp } from './usage.ts';
 
 const NOT_SIMULATED = ['completion'];
+const NOT_SIMULATED_FLAGS = ['stream', 'auth-jwt-token'];
 
 export function etcdctlReadsStdin(args: readonly string[]): boolean {
   const { name, rest } = findCommand(args);
@@ -52,13 +53,19 @@ export async function runEtcdctl(args: readonly string[], io: CommandIo): Promis
     if (found === undefined) return noCommand(name, rest, io);
     const options = parseOptions(found.flags, rest, io);
     if (options.is('help')) {
-      io.stdout(commandUsage(found));
+      io.stdout(commandHelp(found));
+      return 0;
+    }
+    if (name === 'options') {
+      io.stdout(globalOptions());
       return 0;
     }
     if (name === 'version') {
       io.stdout(`${versionLines('etcdctl').join('\n')}\n`);
       return 0;
     }
+    const absent = NOT_SIMULATED_FLAGS.find((flag) => options.has(flag));
+    if (absent !== undefined) return notSimulated(io, `etcdctl ${name} --${absent}`);
     io.stderr(options.notices('etcdctl', name, ETCDCTL_IDLE_FLAGS));
     const isHex = options.is('hex') && options.text('write-out') === 'fields';
     const shown = isHex ? { ...io, stdout: (text: string) => io.stdout(hexFields(text)) } : io;
@@ -109,7 +116,7 @@ export async function runEtcdutl(args: readonly string[], io: CommandIo): Promis
     const options = parseOptions(found.flags, rest, io, ETCDUTL_FLAGS);
     io.stderr(options.notices('etcdutl', name, ETCDUTL_IDLE_FLAGS));
     if (!options.is('help')) return await found.work(options, io);
-    io.stdout(commandUsage(found, 'etcdutl'));
+    io.stdout(commandHelp(found, 'etcdutl'));
     return 0;
   } catch (error) {
     if (!(error instanceof EtcdctlError)) throw error;
@@ -136,10 +143,7 @@ function failed(error: EtcdctlError, found: EtcdCommand | undefined, io: Command
     return error.exitCode;
   }
   io.stderr(`Error: ${error.message}\n`);
-  if (error.withUsage && found !== undefined) {
-    io.stdout(commandUsage(found));
-    io.stderr(`\nError: ${error.message}\n`);
-  }
+  if (error.withUsage && found !== undefined) io.stderr(`${commandUsage(found)}\n`);
   return error.exitCode;
 }
 
@@ -174,13 +178,13 @@ function noCommand(name: string, rest: readonly string[], io: CommandIo): number
   if (NOT_SIMULATED.includes(first)) return notSimulated(io, `etcdctl ${name}`);
   if (first === '' || first === 'help' || (GROUPS[first] !== undefined && second === undefined)) {
     parseOptions([], rest, io);
-    io.stdout(groupUsage(first === 'help' ? '' : first));
+    io.stdout(groupHelp(first === 'help' ? '' : first));
     return 0;
   }
   const path = GROUPS[first] !== undefined ? `etcdctl ${first}` : 'etcdctl';
   const unknown = GROUPS[first] !== undefined ? (second ?? '') : first;
   const text = `unknown command "${unknown}" for "${path}"`;
-  io.stderr(`Error: ${text}\nRun '${path} --help' for usage.\nError: ${text}\n`);
+  io.stderr(`Error: ${text}\nRun '${path} --help' for usage.\n`);
   return 1;
 }
 

@@ -225,6 +225,7 @@ export const commands: Readonly<Record<string, EtcdCommand>> = {
     [],
     userRevokeRole,
   ),
+  options: { usage: 'options', about: 'Show the global command-line flags', flags: [] },
   version: command('version', 'Prints the version of etcdctl', []),
   watch: command(
     'watch [options] [key or prefix] [range_end] [--] [exec-command arg1 arg2 ...]',
@@ -234,16 +235,16 @@ export const commands: Readonly<Record<string, EtcdCommand>> = {
   ),
 };
 
-/** Commands that only have subcommands: their usage and description. */
-export const GROUPS: Readonly<Record<string, readonly [string, string]>> = {
-  alarm: ['<subcommand>', 'Alarm related commands'],
-  auth: ['<enable or disable>', 'Enable or disable authentication'],
-  check: ['<subcommand>', 'commands for checking properties of the etcd cluster'],
-  downgrade: ['<TARGET_VERSION>', 'Downgrade related commands'],
-  endpoint: ['<subcommand>', 'Endpoint related commands'],
-  lease: ['<subcommand>', 'Lease related commands'],
-  member: ['<subcommand>', 'Membership related commands'],
-  role: ['<subcommand>', 'Role related commands'],
-  snapshot: ['<subcommand>', 'Manages etcd node snapshots'],
-  user: ['<subcommand>', 'User related commands'],
+/** Commands that only have subcommands, with their descriptions. */
+export const GROUPS: Readonly<Record<string, string>> = {
+  alarm: 'Alarm related commands',
+  auth: 'Enable or disable authentication',
+  check: 'commands for checking properties of the etcd cluster',
+  downgrade: 'Downgrade related commands',
+  endpoint: 'Endpoint related commands',
+  lease: 'Lease related commands',
+  member: 'Membership related commands',
+  role: 'Role related commands',
+  snapshot: 'Manages etcd node snapshots',
+  user: 'User related commands',
 };

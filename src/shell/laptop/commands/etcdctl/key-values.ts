@@ -27,6 +27,7 @@ export const GET_FLAGS: readonly FlagSpec[] = [
   flag('print-value-only', 'switch', 'false', 'Only write values when using the "simple" output format'),
   flag('rev', 'number', '0', 'Specify the kv revision'),
   flag('sort-by', 'text', '', 'Sort target; CREATE, KEY, MODIFY, VALUE, or VERSION'),
+  flag('stream', 'switch', 'false', 'Use the RangeStream RPC'),
 ];
 export const PUT_FLAGS: readonly FlagSpec[] = [
   flag('ignore-lease', 'switch', 'false', 'updates the key using its current lease'),

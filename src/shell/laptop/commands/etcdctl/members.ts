@@ -3,6 +3,7 @@
 import type { ResponseHeader } from '../../../../sim/k8s/api/protocols/etcd.ts';
 import type { AlarmMember, EtcdMember } from '../../../../sim/k8s/api/protocols/etcd-maintenance.ts';
 import { readSnapshot } from '../../../../sim/k8s/api/protocols/etcd-maintenance.ts';
+import { ETCD_VERSION, storageVersionOf } from '../../../../sim/k8s/api/protocols/etcd-version.ts';
 import { storedJson } from '../../../../sim/k8s/client/stored-json.ts';
 import { resolvePath } from '../../../../sim/lib/paths.ts';
 import type { CommandIo } from '../../context/command.ts';
@@ -193,9 +194,9 @@ export async function snapshotSave(client: EtcdClient, options: EtcdctlOptions, 
   await stream.return('');
   const { blob, sizeBytes, version } = first.value;
   const [endpoint = ''] = client.endpoints;
-  log('v3@v3.6.8/maintenance.go:236', 'opened snapshot stream; downloading', {}, 'client');
+  log(`v3@v${ETCD_VERSION}/maintenance.go:236`, 'opened snapshot stream; downloading', {}, 'client');
   log('snapshot/v3_snapshot.go:96', 'fetching snapshot', { endpoint });
-  log('v3@v3.6.8/maintenance.go:302', 'completed snapshot read; closing', {}, 'client');
+  log(`v3@v${ETCD_VERSION}/maintenance.go:302`, 'completed snapshot read; closing', {}, 'client');
   const took = `${((io.gateway.world.now - began) / 1e6).toFixed(6)}s`;
   log('snapshot/v3_snapshot.go:111', 'fetched snapshot', {
     endpoint,
@@ -227,12 +228,13 @@ export async function snapshotStatus(options: EtcdctlOptions, io: CommandIo): Pr
   if (!(await io.fs.exists(resolved))) throw new EtcdctlError(`stat ${path}: no such file or directory`);
   const blob = readSnapshot(await io.fs.readFile(resolved));
   if (blob === undefined) throw new EtcdctlError(`invalid database`);
+  const version = storageVersionOf(blob);
   const row = [
     blob.hash.toString(16),
     String(blob.revision),
     String(blob.totalKeys),
     humanBytes(blob.sizeBytes),
-    '3.6.0',
+    version,
   ];
   switch (options.output) {
     case 'table':
@@ -240,12 +242,12 @@ export async function snapshotStatus(options: EtcdctlOptions, io: CommandIo): Pr
       return 0;
     case 'json':
       io.stdout(
-        `${JSON.stringify({ hash: blob.hash, revision: blob.revision, totalKey: blob.totalKeys, totalSize: blob.sizeBytes, version: '3.6.0' })}\n`,
+        `${JSON.stringify({ hash: blob.hash, revision: blob.revision, totalKey: blob.totalKeys, totalSize: blob.sizeBytes, version })}\n`,
       );
       return 0;
     case 'fields':
       io.stdout(
-        `"Hash" : ${blob.hash}\n"Revision" : ${blob.revision}\n"Keys" : ${blob.totalKeys}\n"Size" : ${blob.sizeBytes}\n"Version" : "3.6.0"\n`,
+        `"Hash" : ${blob.hash}\n"Revision" : ${blob.revision}\n"Keys" : ${blob.totalKeys}\n"Size" : ${blob.sizeBytes}\n"Version" : "${version}"\n`,
       );
       return 0;
     default:

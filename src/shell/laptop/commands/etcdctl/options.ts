@@ -30,6 +30,7 @@ export const flag = (
 });
 
 export const GLOBAL_FLAGS: readonly FlagSpec[] = [
+  flag('auth-jwt-token', 'text', '', 'JWT token used for authentication'),
   flag('cacert', 'text', '', 'verify certificates of TLS-enabled secure servers using this CA bundle'),
   flag('cert', 'text', '', 'identify secure client using this TLS certificate file'),
   flag('command-timeout', 'text', '5s', 'timeout for short running command (excluding dial timeout)'),
@@ -83,13 +84,17 @@ export const ETCDCTL_IDLE_FLAGS: IdleFlags = {
 };
 
 export const ETCDUTL_IDLE_FLAGS: IdleFlags = {
+  '': { harmless: { 'no file is ever locked': '--timeout' } },
   'snapshot restore': {
     ignored: '--wal-dir',
   },
 };
 
 /** etcdutl talks to no server. */
-export const ETCDUTL_FLAGS = GLOBAL_FLAGS.filter(({ name }) => name === 'write-out' || name === 'help');
+export const ETCDUTL_FLAGS = [
+  ...GLOBAL_FLAGS.filter(({ name }) => name === 'write-out' || name === 'help'),
+  flag('timeout', 'text', '10s', 'time to wait to obtain a file lock on db file, 0 to block indefinitely'),
+];
 
 export class EtcdctlOptions {
   readonly args: readonly string[];

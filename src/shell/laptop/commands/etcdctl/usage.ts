@@ -1,54 +1,73 @@
-/** Help texts of etcdctl. @source etcd:pkg/cobrautl/help.go */
+/** Help texts of etcdctl and etcdutl, in cobra's form. @source etcd:etcdctl/ctlv3/command/groups.go, help_command.go */
 import { commands, type EtcdCommand, GROUPS } from './commands.ts';
-import { type FlagSpec, GLOBAL_FLAGS } from './options.ts';
+import { ETCDUTL_FLAGS, type FlagSpec, flag, GLOBAL_FLAGS } from './options.ts';
 
-const TAB = 8;
-/** Flags stored as text here that are durations or lists in Go, whose defaults are printed without quotes. */
-const UNQUOTED = ['command-timeout', 'dial-timeout', 'keepalive-time', 'keepalive-timeout'];
+/** Flags stored as text here that are durations in Go. */
+const DURATION = /time(out)?$/;
+const SECTIONS = {
+  'Key-value commands': 'compaction del get lease put txn watch',
+  'Cluster maintenance commands': 'alarm defrag downgrade endpoint member move-leader snapshot',
+  'Concurrency commands': 'elect lock',
+  'Authentication commands': 'auth role user',
+  'Utility commands': 'check make-mirror options version',
+};
+/** cobra pads the names of commands to at least this width. */
+const NAME_COLUMNS = 11;
+const SEE_OPTIONS = 'Use "etcdctl options" for a list of global command-line options (applies to all commands).\n';
 
-export function commandUsage({ usage, about, flags }: EtcdCommand, program = 'etcdctl'): string {
-  const name = usage.replace(/ [[<(].*/, '');
-  return `NAME:\n  ${name} - ${about}\n\nUSAGE:\n  ${program} ${usage} [flags]\n${options(flags, name, program)}\n`;
+export function commandHelp(command: EtcdCommand, program = 'etcdctl'): string {
+  if (program === 'etcdctl') return `${command.about}\n\n${commandUsage(command)}${SEE_OPTIONS}`;
+  return `${commandUsage(command, program)}\nGlobal Flags:\n${flagLines(withoutHelp(ETCDUTL_FLAGS))}`;
+}
+
+export function commandUsage({ usage, flags }: EtcdCommand, program = 'etcdctl'): string {
+  return `Usage:\n  ${program} ${usage} [flags]\n\n${ownFlags(flags, usage.replace(/ [[<(].*/, ''))}`;
 }
 
 /** @param group  '' for etcdctl's top-level help */
-export function groupUsage(group: string): string {
-  const [after, about] = GROUPS[group] ?? ['', 'A simple command line client for etcd3.'];
-  const prefix = group === '' ? '' : `${group} `;
-  const found = Object.entries(commands).filter(([name]) => name.startsWith(prefix));
-  const lines = found.map(([name, each]) => [`  ${name.slice(prefix.length)}`, each.about]);
-  const usage = group === '' ? 'etcdctl [flags]' : `etcdctl ${group} ${after} [flags]`;
-  const version = group === '' ? '\nVERSION:\n  3.6.8\n' : '';
-  return `NAME:\n  ${group || 'etcdctl'} - ${about}\n\nUSAGE:\n  ${usage}\n${version}\nAPI VERSION:\n  3.6\n\n\nCOMMANDS:\n${aligned(lines)}${options(group === '' ? GLOBAL_FLAGS : [], group || 'etcdctl')}\n`;
+export function groupHelp(group: string): string {
+  const path = `etcdctl ${group}`.trim();
+  const about = GROUPS[group] ?? 'A simple command line client for etcd3.';
+  const own = Object.keys(commands).filter((name) => name.startsWith(`${group} `));
+  const sections =
+    group === ''
+      ? Object.entries(SECTIONS).map(([title, names]) => `${title}\n${commandLines(names.split(' '))}`)
+      : [`Available Commands:\n${commandLines(own.sort())}`, ownFlags([], group)];
+  const more = `Use "${path} [command] --help" for more information about a command.\n${SEE_OPTIONS}`;
+  return [`${about}\n`, `Usage:\n  ${path} [command]\n`, ...sections, more].join('\n');
 }
 
-function options(own: readonly FlagSpec[], name: string, program = 'etcdctl'): string {
-  const word = name.split(' ').at(-1) ?? '';
-  const help: FlagSpec = { name: 'help', short: 'h', kind: 'switch', fallback: 'false', about: `help for ${word}` };
-  const flags = [...own.filter((flag) => flag.name !== 'help'), help];
-  const globals =
-    name === 'etcdctl'
-      ? []
-      : GLOBAL_FLAGS.filter((flag) => flag.name !== 'help' && (program === 'etcdctl' || flag.name === 'write-out'));
-  const shown = `\nOPTIONS:\n${aligned(sorted(flags).map(line))}`;
-  return globals.length === 0 ? shown : `${shown}\nGLOBAL OPTIONS:\n${aligned(sorted(globals).map(line))}`;
+export function globalOptions(): string {
+  return `The following options can be passed to any command:\n\n${flagLines(withoutHelp(GLOBAL_FLAGS))}`;
 }
 
-function sorted(flags: readonly FlagSpec[]): FlagSpec[] {
-  return [...flags].sort((left, right) => (left.name < right.name ? -1 : 1));
+function commandLines(names: readonly string[]): string {
+  const width = Math.max(NAME_COLUMNS, ...names.map((name) => lastWord(name).length));
+  const about = (name: string) =>
+    commands[name]?.about ?? `${GROUPS[name]}. Use \`etcdctl ${name} --help\` to see subcommands`;
+  return names.map((name) => `  ${lastWord(name).padEnd(width)} ${about(name)}\n`).join('');
 }
 
-function line({ name, short, kind, fallback, about }: FlagSpec): string[] {
-  const isQuoted = kind === 'text' && !UNQUOTED.includes(name);
-  const value = name === 'endpoints' ? `[${fallback}]` : isQuoted ? JSON.stringify(fallback) : fallback;
-  const shown = kind === 'switch' ? `[=${value}]` : `=${value}`;
-  return [`${short === undefined ? '     ' : `  -${short},`} --${name}${shown}`, about];
+const lastWord = (name: string) => name.replace(/.* /, '');
+const withoutHelp = (flags: readonly FlagSpec[]) => flags.filter(({ name }) => name !== 'help');
+
+function ownFlags(flags: readonly FlagSpec[], command: string): string {
+  return `Flags:\n${flagLines([...withoutHelp(flags), flag('help', 'switch', 'false', `help for ${lastWord(command)}`, 'h')])}`;
 }
 
-/** Aligns columns as Go's tabwriter does: each column starts at a tab stop behind the longest cell before it. */
-function aligned(lines: readonly (readonly string[])[]): string {
-  const width = Math.ceil((Math.max(...lines.map(([first = '']) => first.length)) + 1) / TAB) * TAB;
-  return lines
-    .map(([first = '', second = '']) => `${first}${'\t'.repeat(Math.ceil((width - first.length) / TAB))}${second}\n`)
-    .join('');
+function flagLines(flags: readonly FlagSpec[]): string {
+  const rows = [...flags].sort((left, right) => (left.name < right.name ? -1 : 1)).map(flagRow);
+  const width = Math.max(...rows.map(([names]) => names.length));
+  return rows.map(([names, about]) => `${names.padEnd(width)}   ${about}\n`).join('');
+}
+
+function flagRow({ name, short, kind, fallback, about }: FlagSpec): [names: string, about: string] {
+  const textType = name === 'endpoints' ? ' strings' : DURATION.test(name) ? ' duration' : ' string';
+  const type = { switch: '', number: ' int', text: textType }[kind];
+  const value = type === ' strings' ? `[${fallback}]` : type === ' string' ? JSON.stringify(fallback) : fallback;
+  const isZero = fallback === { switch: 'false', number: '0', text: '' }[kind];
+  return [
+    `${short === undefined ? '     ' : `  -${short},`} --${name}${type}`,
+    isZero ? about : `${about} (default ${value})`,
+  ];
 }

@@ -9,6 +9,7 @@ import { dnsOf } from '../../../../sim/cluster/bootstrap/configuration.ts';
 import type { KubeObject } from '../../../../sim/k8s/api/types.ts';
 import { StatusError } from '../../../../sim/k8s/kubectl/errors.ts';
 import { toYaml } from '../../../../sim/k8s/kubectl/output/yaml.ts';
+import { logPrefix } from '../../../../sim/k8s/kubectl/request-log.ts';
 import { integer, objects, text } from '../../../../sim/lib/fields.ts';
 import type { JsonObject } from '../../../../sim/lib/is-record.ts';
 import { yamlOf } from '../../../../sim/lib/yaml/sorted-yaml.ts';
@@ -33,9 +34,31 @@ export async function corednsFor(
   const [deployed] = objects(deployments, 'items');
   const corefile = client === undefined ? undefined : await configured(client, 'coredns', 'Corefile');
   const replicas = deployed === undefined ? REPLICAS : integer(deployed, 'spec', 'replicas');
-  return corednsObjects(dnsOf(cluster), replicas, corefile).map((object) =>
-    object.kind === 'Deployment' ? { ...object, ...parseDocument(patch('corednsdeployment', yamlOf(object))) } : object,
+  return patched(corednsObjects(dnsOf(cluster), replicas, corefile), 'coredns', patch);
+}
+
+/** A patch's target is the add-on's name and the kind of its workload, such as `kubeproxydaemonset`. */
+export function patched(
+  manifests: readonly KubeObject[],
+  addon: 'coredns' | 'kubeproxy',
+  patch: Patcher,
+): KubeObject[] {
+  return manifests.map((object) =>
+    object.kind === 'Deployment' || object.kind === 'DaemonSet'
+      ? { ...object, ...parseDocument(patch(addon + object.kind.toLowerCase(), yamlOf(object))) }
+      : object,
   );
+}
+
+const IPVS_WARNING =
+  'The "KubeProxyConfiguration" field "mode" is set to "ipvs" which has been deprecated since version v1.35. For newer Linux kernel versions, we recommend using the "nftables" mode, which has been GA since v1.33. For older Linux kernel versions, you can use the "iptables" mode which is still the default one.';
+
+/** kubeadm names the default mode, because kube-proxy warns without one. @source cmd/kubeadm/app/componentconfigs/kubeproxy.go */
+export function withProxyMode(io: CommandIo, configuration: string): string {
+  const fields = parseDocument(configuration);
+  const mode = text(fields, 'mode');
+  if (mode === 'ipvs') io.stderr(`${logPrefix('W', io.gateway.now(io.host))} kubeproxy.go:144] ${IPVS_WARNING}\n`);
+  return mode === '' ? yamlOf({ ...fields, mode: 'iptables' }) : configuration;
 }
 
 /** An entry of a ConfigMap in kube-system; undefined if there is none. */

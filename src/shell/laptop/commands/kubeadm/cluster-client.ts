@@ -1,7 +1,6 @@
 /** Requests of kubeadm to an API server. */
 
 import { pathOf } from '../../../../sim/cluster/bootstrap/kubeadm.machine.ts';
-import { KUBERNETES_VERSION } from '../../../../sim/cluster/spec/releases.ts';
 import type { KubeObject } from '../../../../sim/k8s/api/types.ts';
 import type { ConnectionTarget, HttpRequest } from '../../../../sim/k8s/kubectl/client.ts';
 import { KubectlError, StatusError } from '../../../../sim/k8s/kubectl/errors.ts';
@@ -10,6 +9,7 @@ import { decodeBase64 } from '../../../../sim/lib/base64.ts';
 import { list, record, text } from '../../../../sim/lib/fields.ts';
 import { isRecord, type JsonObject } from '../../../../sim/lib/is-record.ts';
 import { steadyRegex } from '../../../../sim/lib/regex/steady-regex.ts';
+import { KUBERNETES_VERSION } from '../../../../sim/lib/versions/releases.ts';
 import type { CommandIo } from '../../context/command.ts';
 import { perform } from '../../gateway/perform.ts';
 import { contextOf } from '../kubectl.ts';

@@ -6,15 +6,16 @@
 import { configurationText, imagesOf } from '../../../../sim/cluster/bootstrap/configuration.ts';
 import { kubeProxyConfiguration } from '../../../../sim/cluster/bootstrap/kube-proxy.ts';
 import { kubeletConfiguration } from '../../../../sim/cluster/bootstrap/node-files.ts';
-import { minorOf } from '../../../../sim/cluster/spec/releases.ts';
 import { KubectlError } from '../../../../sim/k8s/kubectl/errors.ts';
 import type { Flags } from '../../../../sim/k8s/kubectl/flags.ts';
 import { objects, record, text } from '../../../../sim/lib/fields.ts';
 import type { JsonObject } from '../../../../sim/lib/is-record.ts';
 import { resolvePath } from '../../../../sim/lib/paths.ts';
+import { minorOf } from '../../../../sim/lib/versions/releases.ts';
 import { sorted, yamlOf } from '../../../../sim/lib/yaml/sorted-yaml.ts';
 import type { CommandIo } from '../../context/command.ts';
 import { machineOf } from '../../context/machine-state.ts';
+import { readerOn } from './api-versions.ts';
 import { kubeadmFlags, structuredOutput } from './flags.ts';
 import { pullImage } from './images.ts';
 import { versionOf } from './installed.ts';
@@ -48,6 +49,7 @@ const PULLING = { imagePullPolicy: 'IfNotPresent', imagePullSerial: true };
 /** @throws KubectlError with the message that kubeadm prints after `error: ` */
 export async function configCommand(words: readonly string[], io: CommandIo): Promise<number> {
   const flags = kubeadmFlags(io, 'config', CONFIG_FLAGS, words);
+  if (flags.is('allow-experimental-api')) throw notSimulatedError('kubeadm config --allow-experimental-api');
   const [command = '', sub = ''] = flags.args;
   if (command === '' || (command === 'images' && sub === '')) throw new KubectlError('\nerror: subcommand is required');
   switch (`${command} ${sub}`.trim()) {
@@ -153,7 +155,7 @@ async function wantedImages(flags: Flags, io: CommandIo): Promise<string[]> {
 }
 
 async function readStrict(path: string, io: CommandIo): Promise<JsonObject[]> {
-  return parseDocuments(await readFile(path, io), (problem) => {
+  return parseDocuments(await readFile(path, io), readerOn(io), (problem) => {
     throw new KubectlError(problem);
   });
 }

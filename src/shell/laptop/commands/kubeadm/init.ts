@@ -29,7 +29,7 @@ import { resolvePath } from '../../../../sim/lib/paths.ts';
 import { sorted, yamlOf } from '../../../../sim/lib/yaml/sorted-yaml.ts';
 import type { CommandIo } from '../../context/command.ts';
 import { machineOf } from '../../context/machine-state.ts';
-import { corednsFor, install } from './addons.ts';
+import { corednsFor, install, patched, withProxyMode } from './addons.ts';
 import { type ClusterClient, clientOf, createOrUpdate, markControlPlane } from './cluster-client.ts';
 import { dryRunClient, dryRunDirectories, printFile } from './dry-run.ts';
 import { kubeadmFlags } from './flags.ts';
@@ -195,9 +195,9 @@ export const INIT_PHASES: readonly Phase<InitRun>[] = [
         about: 'Install the kube-proxy addon to a Kubernetes cluster',
         run: async (run) => {
           const { io, cluster, node, proxy } = run;
-          const configuration = changed(kubeProxyConfiguration(cluster), proxy);
+          const configuration = withProxyMode(io, changed(kubeProxyConfiguration(cluster), proxy));
           const manifests = kubeProxyObjects(cluster, serverOf(cluster, node), configuration);
-          await install(io, await addonClient(run), 'kube-proxy', manifests);
+          await install(io, await addonClient(run), 'kube-proxy', patched(manifests, 'kubeproxy', run.patch));
         },
       },
     ],

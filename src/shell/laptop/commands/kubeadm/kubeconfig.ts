@@ -5,6 +5,7 @@ import { PKI } from '../../../../sim/cluster/bootstrap/pki.ts';
 import { KubectlError } from '../../../../sim/k8s/kubectl/errors.ts';
 import type { CommandIo } from '../../context/command.ts';
 import { machineOf } from '../../context/machine-state.ts';
+import { readerOn } from './api-versions.ts';
 import { kubeadmFlags } from './flags.ts';
 import { keySource, pkiOf } from './node-files.ts';
 import { clusterFrom, documentOf, parseDocuments, readFile } from './options.ts';
@@ -26,7 +27,7 @@ export async function kubeconfigCommand(words: readonly string[], io: CommandIo)
     );
   const admin = machineOf(io).files.get('/etc/kubernetes/admin.conf')?.content ?? '';
   const path = flags.text('config');
-  const documents = path === '' ? [] : parseDocuments(await readFile(path, io));
+  const documents = path === '' ? [] : parseDocuments(await readFile(path, io), readerOn(io));
   const cluster = path === '' ? undefined : clusterFrom(documentOf(documents, 'ClusterConfiguration'), io);
   const server =
     cluster?.controlPlaneEndpoint || (/server: https:\/\/(\S+)/.exec(admin)?.[1] ?? `${machineOf(io).ip}:6443`);

@@ -9,7 +9,6 @@ import type {
   ExtraVolume,
   OwnImage,
 } from '../../../../sim/cluster/bootstrap/configuration.ts';
-import { KUBERNETES_VERSION, minorOf, versionsOf } from '../../../../sim/cluster/spec/releases.ts';
 import { strictDecodingError, unknownField } from '../../../../sim/k8s/api/encoding/decode.ts';
 import { readDocument, readYamlDocument, type VersionedDocument } from '../../../../sim/k8s/api/encoding/document.ts';
 import { aggregateText, type FieldError, fieldErrorText, invalid } from '../../../../sim/k8s/api/field-error.ts';
@@ -23,10 +22,12 @@ import { isRecord, type JsonObject } from '../../../../sim/lib/is-record.ts';
 import { resolvePath } from '../../../../sim/lib/paths.ts';
 import { badGoDuration, parseGoDuration } from '../../../../sim/lib/time/time.ts';
 import { parseKubernetesVersion } from '../../../../sim/lib/versions/kubernetes-version.ts';
+import { KUBERNETES_VERSION, minorOf, versionsOf } from '../../../../sim/lib/versions/releases.ts';
 import { splitYamlDocuments } from '../../../../sim/lib/yaml/documents.ts';
 import { loadYaml } from '../../../../sim/lib/yaml/load.ts';
 import type { CommandIo } from '../../context/command.ts';
 import { machineOf } from '../../context/machine-state.ts';
+import { checkApiVersion, type Reader, readerOn } from './api-versions.ts';
 import { KUBEADM_FIELDS } from './fields.ts';
 import { versionOf } from './installed.ts';
 
@@ -218,9 +219,10 @@ export async function readDocuments(path: string, flags: Flags, io: CommandIo): 
   const mixed = flags.written.map((word) => word.replace(/^--|=.*$/gs, '')).filter((name) => !WITH_CONFIG.test(name));
   if (mixed.length > 0)
     throw new KubectlError(`can not mix '--config' with arguments [${[...new Set(mixed)].sort().join(' ')}]`);
-  const warn = (problem: string) =>
-    io.stderr(`${logPrefix('W', io.gateway.now(io.host))} initconfiguration.go:333] ${problem}\n`);
-  const documents = parseDocuments(await readFile(path, io), warn);
+  const reader = readerOn(io);
+  const documents = parseDocuments(await readFile(path, io), reader, (problem) =>
+    reader.warn('initconfiguration.go:333', problem),
+  );
   for (const document of documents) checkSupport(document, io);
   return documents;
 }
@@ -232,16 +234,13 @@ export async function readFile(path: string, io: CommandIo): Promise<string> {
   return io.fs.readFile(full);
 }
 
-const GROUP = 'kubeadm.k8s.io/';
-const KUBEADM_VERSIONS = ['kubeadm.k8s.io/v1beta3', 'kubeadm.k8s.io/v1beta4'];
-
 /**
  * The documents of a configuration file.
  * @param complain  gets the error of strict decoding for each document with unknown fields or repeated keys
  * @throws KubectlError if it is not YAML, or a version is unknown
  * @source cmd/kubeadm/app/util/marshal.go SplitConfigDocuments
  */
-export function parseDocuments(content: string, complain?: (problem: string) => void): JsonObject[] {
+export function parseDocuments(content: string, reader: Reader, complain?: (problem: string) => void): JsonObject[] {
   const { documents, error } = splitYamlDocuments(content);
   if (error !== undefined) throw new KubectlError(error);
   const found = new Map<string, JsonObject>();
@@ -258,10 +257,7 @@ export function parseDocuments(content: string, complain?: (problem: string) => 
       throw new KubectlError(
         `invalid configuration for GroupVersionKind ${apiVersion || '/'}, Kind=${kind}: kind and apiVersion is mandatory information that must be specified`,
       );
-    if (apiVersion.startsWith(GROUP) && !KUBEADM_VERSIONS.includes(apiVersion))
-      throw new KubectlError(
-        `your configuration file uses an old API spec: "${apiVersion}" (kind: "${kind}"). Please use kubeadm v1.22 instead and run 'kubeadm config migrate --old-config old-config-file --new-config new-config-file', which will write the new, similar spec using a newer API version.`,
-      );
+    checkApiVersion(apiVersion, kind, reader);
     const problem = strictProblem(document);
     if (problem !== undefined) complain?.(problem);
     // kubeadm decodes the text a second time, and then takes a leading brace for JSON.

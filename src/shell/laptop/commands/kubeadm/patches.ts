@@ -31,6 +31,7 @@ const TARGETS: Readonly<Record<string, string>> = {
   'kube-scheduler': 'core.Pod',
   kubeletconfiguration: '',
   corednsdeployment: 'apps.Deployment',
+  kubeproxydaemonset: 'apps.DaemonSet',
 };
 const CONTENT_TYPES = { json: 'json', merge: 'merge', strategic: 'strategic-merge' } as const;
 const FILE_NAME = steadyRegex(`^(${Object.keys(TARGETS).join('|')})[^.+]*(\\+)?(json|merge|strategic)?`);

@@ -4,9 +4,9 @@
  */
 
 import { type ClusterConfiguration, etcdDataDir } from '../../../../sim/cluster/bootstrap/configuration.ts';
-import { minorOf } from '../../../../sim/cluster/spec/releases.ts';
 import { KubectlError } from '../../../../sim/k8s/kubectl/errors.ts';
 import { isSwapOn, SWAPS } from '../../../../sim/kernel/files/swap.ts';
+import { minorOf } from '../../../../sim/lib/versions/releases.ts';
 import type { CommandIo } from '../../context/command.ts';
 import { machineOf, openPorts } from '../../context/machine-state.ts';
 import { versionOf } from './installed.ts';

@@ -3,7 +3,6 @@
  * @source cmd/kubeadm/app/cmd/token.go, app/apis/bootstraptoken/v1/utils.go
  */
 
-import { KUBERNETES_VERSION } from '../../../../sim/cluster/spec/releases.ts';
 import { aggregateText, type FieldError, fieldErrorText, invalid } from '../../../../sim/k8s/api/field-error.ts';
 import type { KubeObject } from '../../../../sim/k8s/api/types.ts';
 import { KubectlError } from '../../../../sim/k8s/kubectl/errors.ts';
@@ -18,6 +17,7 @@ import { goQuote } from '../../../../sim/lib/go-quote.ts';
 import type { JsonObject } from '../../../../sim/lib/is-record.ts';
 import { alignTabs } from '../../../../sim/lib/tabwriter.ts';
 import { formatTime, parseTime, shortHumanDuration } from '../../../../sim/lib/time/time.ts';
+import { KUBERNETES_VERSION } from '../../../../sim/lib/versions/releases.ts';
 import type { CommandIo } from '../../context/command.ts';
 import { perform } from '../../gateway/perform.ts';
 import { contextOf } from '../kubectl.ts';

@@ -1,10 +1,10 @@
 /** Finds kubelets that are newer than the API server, which an upgrade in the wrong order leaves behind. */
 
 import { objectsOf } from '../../../../sim/cluster/observe/objects.ts';
-import { minorOf } from '../../../../sim/cluster/spec/releases.ts';
 import { machineRef } from '../../../../sim/diagnosis/refs.ts';
 import type { Node } from '../../../../sim/k8s/api/types.ts';
 import { PACKAGE_LIST } from '../../../../sim/lib/linux/packages.ts';
+import { minorOf } from '../../../../sim/lib/versions/releases.ts';
 import { lastChangeToFile } from '../../changes/past-inputs.ts';
 import { type Finding, finding, type Investigation, machinesOf } from '../../core/finding.ts';
 

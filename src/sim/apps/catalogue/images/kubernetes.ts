@@ -1,5 +1,12 @@
 /** Images of Kubernetes and its subprojects. */
+import { RELEASES } from '../../../lib/versions/releases.ts';
 import type { Images } from '../image-data.ts';
+
+/** Three releases that kubeadm cannot install here, and each patch of the others. */
+const COMPONENT_TAGS = [
+  'v1.32.0..10 v1.33.0..7 v1.34.0..5',
+  ...RELEASES.map(({ version }) => version.replace(/\d+$/, '0..$&')),
+].join(' ');
 
 export const kubernetes = (): Images => ({
   'docker.io/karmada/karmada-aggregated-apiserver': {
@@ -117,7 +124,7 @@ export const kubernetes = (): Images => ({
     standIn: { http: [9090] },
   },
   'quay.io/coreos/etcd': {
-    tags: 'v3.5.0..26 v3.6.0..9',
+    tags: 'v3.5.0..26 v3.6.0..9 v3.7.0..5',
     megabytes: 22,
     memoryMegabytes: 20,
     entrypoint: ['/usr/local/bin/etcd'],
@@ -258,7 +265,7 @@ export const kubernetes = (): Images => ({
     standIn: { tcp: [51515] },
   },
   'registry.k8s.io/etcd': {
-    tags: '3.5.1-0 3.5.3-0 3.5.4-0 3.5.6-0 3.5.7-0 3.5.9-0 3.5.10-0 3.5.12-0 3.5.15-0 3.5.16-0 3.5.21-0 3.5.24-0 3.6.4-0 3.6.5-0 3.6.6-0 3.6.8-0',
+    tags: '3.5.1-0 3.5.3-0 3.5.4-0 3.5.6-0 3.5.7-0 3.5.9-0 3.5.10-0 3.5.12-0 3.5.15-0 3.5.16-0 3.5.21-0 3.5.24-0 3.6.4-0 3.6.5-0 3.6.6-0 3.6.8-0 3.7.0-0',
     megabytes: 22,
     memoryMegabytes: 60,
     programs: { etcd: 'etcd', etcdctl: 'etcdctl', etcdutl: 'etcdutl' },
@@ -307,19 +314,19 @@ export const kubernetes = (): Images => ({
     standIn: { http: [8092, 8095], tcp: [8090, 8091] },
   },
   'registry.k8s.io/kube-apiserver': {
-    tags: 'v1.32.0..10 v1.33.0..7 v1.34.0..5 v1.35.0..4 v1.36.0..2',
+    tags: COMPONENT_TAGS,
     megabytes: 27,
     memoryMegabytes: 250,
     programs: { 'kube-apiserver': 'kube-apiserver' },
   },
   'registry.k8s.io/kube-controller-manager': {
-    tags: 'v1.32.0..10 v1.33.0..7 v1.34.0..5 v1.35.0..4 v1.36.0..2',
+    tags: COMPONENT_TAGS,
     megabytes: 23,
     memoryMegabytes: 60,
     programs: { 'kube-controller-manager': 'kube-controller-manager' },
   },
   'registry.k8s.io/kube-proxy': {
-    tags: 'v1.32.0..10 v1.33.0..7 v1.34.0..5 v1.35.0..4 v1.36.0..2',
+    tags: COMPONENT_TAGS,
     megabytes: 26,
     memoryMegabytes: 20,
     programs: { 'kube-proxy': 'kube-proxy' },
@@ -333,7 +340,7 @@ export const kubernetes = (): Images => ({
     standIn: { http: [80] },
   },
   'registry.k8s.io/kube-scheduler': {
-    tags: 'v1.32.0..10 v1.33.0..7 v1.34.0..5 v1.35.0..4 v1.36.0..2',
+    tags: COMPONENT_TAGS,
     megabytes: 17,
     memoryMegabytes: 30,
     programs: { 'kube-scheduler': 'kube-scheduler' },

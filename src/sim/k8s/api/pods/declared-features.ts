@@ -3,7 +3,7 @@
  * @source staging/src/k8s.io/component-helpers/nodedeclaredfeatures/features
  */
 import { objects, texts } from '../../../lib/fields.ts';
-import { isOlder } from '../../../lib/versions/kubernetes-version.ts';
+import { isKnownTo } from '../../../lib/versions/releases.ts';
 import { semanticEqual } from '../equal.ts';
 import type { KubeObject, PodSpec } from '../types.ts';
 
@@ -11,9 +11,11 @@ const POD_RESIZE = 'InPlacePodLevelResourcesVerticalScaling';
 const INIT_RESIZE = 'InPlacePodVerticalScalingInitContainers';
 const RESTART_ALL = 'RestartAllContainersOnContainerExits';
 
-/** Sorted. Kubelets before v1.36 declare none. */
+/** Sorted. The oldest kubelets declare none. */
 export function featuresOfKubelet(version: string): readonly string[] {
-  return isOlder(version, 'v1.36.0') ? [] : ['ExtendWebSocketsToKubelet', POD_RESIZE, INIT_RESIZE, RESTART_ALL];
+  return isKnownTo(version, 'status.declaredFeatures')
+    ? ['ExtendWebSocketsToKubelet', POD_RESIZE, INIT_RESIZE, RESTART_ALL]
+    : [];
 }
 
 export function featuresToRun({ containers = [], initContainers = [] }: PodSpec): string[] {

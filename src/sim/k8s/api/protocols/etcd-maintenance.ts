@@ -118,6 +118,8 @@ export interface EtcdSnapshotBlob {
   readonly auth?: EtcdSnapshotAuth;
   readonly hash: number;
   readonly totalKeys: number;
+  /** Read it with `storageVersionOf`. */
+  readonly storageVersion?: string;
   readonly sizeBytes: number;
   /** Only in a member's own database file, which lacks the checksum of a saved snapshot. */
   readonly member?: unknown;

@@ -1,6 +1,19 @@
-export const ETCD_VERSION = '3.6.8';
+import { KUBERNETES_VERSION, releaseOf } from '../../../lib/versions/releases.ts';
+import type { EtcdSnapshotBlob } from './etcd-maintenance.ts';
+
+/** The version of the etcd that kubeadm installs with a version of Kubernetes. */
+export function etcdVersionOf(kubernetesVersion: string): string {
+  return releaseOf(kubernetesVersion).etcd.replace(/-.*/, '');
+}
+
+export const ETCD_VERSION = etcdVersionOf(KUBERNETES_VERSION);
 
 /** The lines that `etcdctl version` and `etcdutl version` print. */
 export function versionLines(tool: 'etcdctl' | 'etcdutl'): string[] {
-  return [`${tool} version: ${ETCD_VERSION}`, 'API version: 3.6'];
+  return [`${tool} version: ${ETCD_VERSION}`, `API version: ${ETCD_VERSION.replace(/\.\d+$/, '')}`];
+}
+
+/** A snapshot that names no version was saved while the simulator's etcd was 3.6. */
+export function storageVersionOf({ storageVersion = '3.6.0' }: EtcdSnapshotBlob): string {
+  return storageVersion;
 }

@@ -6,6 +6,7 @@
 
 import { memoByText } from '../../../lib/memo.ts';
 import type { AppRequest, AppResponse } from '../../../lib/network/http.ts';
+import { MODELLED_RELEASE } from '../../../lib/versions/releases.ts';
 
 export const GRPC_HEALTH_PATH = '/grpc.health.v1.Health/Check';
 
@@ -13,7 +14,7 @@ export const GRPC_HEALTH_PATH = '/grpc.health.v1.Health/Check';
 export const healthRequest: (service: string) => AppRequest = memoByText(256, (service) => ({
   method: 'POST',
   path: GRPC_HEALTH_PATH,
-  headers: { 'Content-Type': 'application/grpc', 'User-Agent': 'kube-probe/1.36' },
+  headers: { 'Content-Type': 'application/grpc', 'User-Agent': `kube-probe/${MODELLED_RELEASE.slice(1)}` },
   body: JSON.stringify({ service }),
 }));
 

@@ -4,6 +4,7 @@
  */
 
 import { SECOND } from '../../../lib/units.ts';
+import { minorOf } from '../../../lib/versions/releases.ts';
 import {
   counter,
   gauge,
@@ -73,9 +74,14 @@ export function serverMetrics({ me, io }: Server, version: string): string {
     gauge(
       'kubernetes_build_info',
       "[ALPHA] A metric with a constant '1' value labeled by major, minor, git version, git commit, git tree state, build date, Go version, and compiler from which Kubernetes was built, and platform on which it is running.",
-      [{ labels: { git_version: version, major: '1', minor: '36', platform: 'linux/amd64' }, value: 1 }],
+      [
+        {
+          labels: { git_version: version, major: '1', minor: String(minorOf(version)), platform: 'linux/amd64' },
+          value: 1,
+        },
+      ],
     ),
-    featureMetric(),
+    featureMetric(version),
     counter(
       'process_cpu_seconds_total',
       '[ALPHA] Total user and system CPU time spent in seconds.',

@@ -1,4 +1,4 @@
-/** The flags of kube-apiserver v1.36. @source cmd/kube-apiserver/app/options/options.go and what it embeds */
+/** The flags of kube-apiserver. @source cmd/kube-apiserver/app/options/options.go and what it embeds */
 import { flagTableOf } from '../../../lib/flags/settings.ts';
 import type { Support } from '../../../lib/flags/support.ts';
 import {

@@ -115,13 +115,13 @@ export type OptionsResult =
   /** `usage`: unknown or malformed flags, printed as plain text; `validation`: invalid values, logged. */
   | { readonly ok: false; readonly kind: 'usage' | 'validation'; readonly error: string };
 
-export function parseOptions(args: readonly string[], hostIp: string): OptionsResult {
+export function parseOptions(args: readonly string[], hostIp: string, version: string): OptionsResult {
   const parsed = parseFlags(flagTable, args);
   if (!parsed.ok) return { ok: false, kind: 'usage', error: parsed.error };
   const { flags, warnings } = parsed;
   const malformed = malformedFlag(flags);
   if (malformed !== undefined) return { ok: false, kind: 'usage', error: malformed };
-  const gates = checkGates(flagList(flags, 'feature-gates'));
+  const gates = checkGates(flagList(flags, 'feature-gates'), version);
   if (typeof gates === 'string') return { ok: false, kind: 'validation', error: gates };
   const error = validateFlags(flags, hostIp);
   if (error !== undefined) return { ok: false, kind: 'validation', error };

@@ -5,6 +5,7 @@ import { goQuote } from '../../../lib/go-quote.ts';
 import { SECOND } from '../../../lib/units.ts';
 import { prefixRangeEnd, type RangeResponse, type WatchResponse } from '../../api/protocols/etcd.ts';
 import { klog, klogValue } from '../../client/klog.ts';
+import { programVersion } from '../../client/settings/program-version.ts';
 import { reportUnsimulated } from '../../client/settings/unsimulated.ts';
 import { isPluginSimulated } from '../admit/admission.ts';
 import { readAdmissionConfiguration } from '../admit/admission-configuration.ts';
@@ -54,7 +55,8 @@ const ENCRYPTION_POLL_US = 60 * SECOND;
 export function configure(server: Server): boolean {
   const { me, io } = server;
   me.startedAt = io.now;
-  const parsed = parseOptions(me.args, me.ip);
+  me.version = programVersion(me.imageTag, io);
+  const parsed = parseOptions(me.args, me.ip, me.version);
   if (!parsed.ok) {
     if (parsed.kind === 'validation') return commandFailed(io, parsed.error);
     io.log(`Error: ${parsed.error}`);

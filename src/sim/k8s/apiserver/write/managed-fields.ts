@@ -104,7 +104,7 @@ export function valueToStore(change: Change): KubeObject {
   return Object.freeze({ ...change.object, metadata, [LEDGER]: ledger });
 }
 
-/** `kubectl/v1.36.0 (linux/amd64)` → `kubectl` */
+/** `kubectl/vX.Y.Z (linux/amd64)` → `kubectl` */
 export function managerOf(userAgent: string | undefined): string {
   if (userAgent === undefined) return 'unknown';
   const slash = userAgent.indexOf('/');

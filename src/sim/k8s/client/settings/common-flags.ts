@@ -9,6 +9,7 @@ export const NO_PROFILING = 'nothing is profiled or traced';
 export const FEW_METRICS = 'they hide metrics or labels, of which only a few exist';
 export const NO_SOCKETS = 'requests travel as messages, without sockets or encoding';
 export const ONLY_TUNING = 'they tune caches, batches and background work, which cost nothing here';
+export const ONLY_IN_OLDER_RELEASES = 'the newest release refuses them, and they have no effect in the older ones';
 export const PRINTS_VERSION = 'it is meant for a prompt, where it prints the version';
 export const ONLY_CONTAINERS_ARE_KILLED =
   'the OOM killer chooses only among containers, by the score that the kubelet gives them';

@@ -1,4 +1,4 @@
-/** Endpoints controller: the older API with one object per Service, still maintained by Kubernetes v1.36. Models pkg/controller/endpoint. */
+/** Endpoints controller: the older API with one object per Service, still maintained by Kubernetes. Models pkg/controller/endpoint. */
 
 import { durationMs } from '../../../lib/time/time.ts';
 import { deepEqual, semanticEqual } from '../../api/equal.ts';

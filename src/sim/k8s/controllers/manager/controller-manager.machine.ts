@@ -18,6 +18,7 @@ import type { Change } from '../../client/informer.ts';
 import { klog } from '../../client/klog.ts';
 import { type ElectionEvent, electionEvent, startElection } from '../../client/leader-election.ts';
 import { accessEvent, askAccess } from '../../client/metrics-access.ts';
+import { imageTagOf } from '../../client/settings/program-version.ts';
 import { add, WORK_DUE, type WorkDueEvent } from '../../client/work-queue.ts';
 import type { Controller, ResourceChange } from '../controller.ts';
 import { controllerNamed, controllers } from '../controllers.ts';
@@ -129,7 +130,7 @@ export const controllerManagerProgram: Program = {
   cpu: { idleMillis: 8, eventUs: 1_500 },
   machine: controllerManagerMachine,
   innerMachines: [controllerMachine, reconcileMachine],
-  init: ({ args }) => createMemory(args),
+  init: ({ args, config }) => createMemory(args, imageTagOf(config)),
 };
 
 function startControllers({ context: { me, io } }: ManagerArgs): void {

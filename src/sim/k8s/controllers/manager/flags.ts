@@ -1,4 +1,5 @@
-/** The flags of kube-controller-manager v1.36. @source cmd/kube-controller-manager/app/options */
+/** The flags of kube-controller-manager. @source cmd/kube-controller-manager/app/options */
+
 import { flagTableOf } from '../../../lib/flags/settings.ts';
 import type { Support } from '../../../lib/flags/support.ts';
 import {
@@ -10,11 +11,13 @@ import {
   METRIC_FLAGS,
   NO_PROFILING,
   NO_SOCKETS,
+  ONLY_IN_OLDER_RELEASES,
   ONLY_TUNING,
   PRINTS_VERSION,
   SOCKET_FLAGS,
   VERSION_FLAGS,
 } from '../../client/settings/common-flags.ts';
+import { flagsByVersion } from '../../client/settings/program-version.ts';
 
 export const CONTROLLER_MANAGER_FLAGS: Support = {
   works: `${DELEGATION.works} ${ELECTION_FLAGS} --leader-elect-resource-name=kube-controller-manager --kubeconfig --controllers:strings=*
@@ -44,10 +47,11 @@ export const CONTROLLER_MANAGER_FLAGS: Support = {
     [FEW_METRICS]: METRIC_FLAGS,
     [NO_SOCKETS]: `${SOCKET_FLAGS} --kube-api-content-type=application/vnd.kubernetes.protobuf`,
     [ONLY_TUNING]: `${DELEGATION.caches} --concurrent-device-taint-eviction-syncs:int=10 --concurrent-ephemeralvolume-syncs:int=5
-      --concurrent-resource-quota-syncs:int=5 --concurrent-resourceclaim-syncs:int=50 --concurrent-service-syncs:int=1
+      --concurrent-resource-quota-syncs:int=5 --concurrent-resourceclaim-syncs:int=50 --concurrent-disruption-syncs:int=1
       --concurrent-validating-admission-policy-status-syncs:int=5 --mirroring-concurrent-service-endpoint-syncs:int=5
       --min-resync-period:duration=12h0m0s --namespace-sync-period:duration=5m0s --attach-detach-reconcile-sync-period:duration=1m0s
       --disable-attach-detach-reconcile-sync:bool --controller-shutdown-timeout:duration=10s`,
+    [ONLY_IN_OLDER_RELEASES]: '--concurrent-service-syncs:int=1',
     'only the controllers of a cloud use them, which the real program no longer has': `--cloud-config --cluster-name=kubernetes --external-cloud-volume-plugin --node-sync-period:duration --route-reconciliation-period:duration=10s`,
   },
   notSimulated: `${DELEGATION.notSimulated} ${VERSION_FLAGS} --authentication-tolerate-lookup-failure:bool --cidr-allocator-type=RangeAllocator
@@ -59,6 +63,8 @@ export const CONTROLLER_MANAGER_FLAGS: Support = {
     --pv-recycler-timeout-increment-hostpath:int=30`,
 };
 
-export const controllerManagerFlags = flagTableOf(CONTROLLER_MANAGER_FLAGS, {
-  'node-sync-period': 'This flag is currently no-op and will be deleted.',
-});
+export const controllerManagerFlags = flagsByVersion(
+  flagTableOf(CONTROLLER_MANAGER_FLAGS, {
+    'node-sync-period': 'This flag is currently no-op and will be deleted.',
+  }),
+);

@@ -14,6 +14,7 @@ import type { Rounds } from './rounds/round.ts';
 
 export interface ControllerManager {
   readonly args: readonly string[];
+  readonly imageTag: string;
   flags: ParsedFlags | undefined;
   client: ApiClient | undefined;
   election: Election | undefined;
@@ -75,9 +76,10 @@ export interface Reconcile {
   failure: WriteFailure | undefined;
 }
 
-export function createMemory(args: readonly string[]): ControllerManager {
+export function createMemory(args: readonly string[], imageTag = ''): ControllerManager {
   return {
     args,
+    imageTag,
     flags: undefined,
     client: undefined,
     election: undefined,

@@ -18,6 +18,7 @@ import { klog } from '../../client/klog.ts';
 import { createElection } from '../../client/leader-election.ts';
 import { delegationProblem } from '../../client/settings/common-checks.ts';
 import { checkGates } from '../../client/settings/feature-gates.ts';
+import { programVersion } from '../../client/settings/program-version.ts';
 import { reportUnsimulated } from '../../client/settings/unsimulated.ts';
 import { controllers } from '../controllers.ts';
 import { addController } from './controller.machine.ts';
@@ -26,7 +27,8 @@ import { CONTROLLER_MANAGER_FLAGS, controllerManagerFlags } from './flags.ts';
 import type { ControllerManager } from './memory.ts';
 
 export function readFlags(me: ControllerManager, io: Io): void {
-  const parsed = parseFlags(controllerManagerFlags, me.args);
+  const version = programVersion(me.imageTag, io);
+  const parsed = parseFlags(controllerManagerFlags(version), me.args);
   if (!parsed.ok) {
     exitWithError(io, parsed.error);
     return;
@@ -34,7 +36,7 @@ export function readFlags(me: ControllerManager, io: Io): void {
   const { flags, warnings } = parsed;
   for (const warning of warnings) io.log(warning);
   me.flags = flags;
-  const gates = checkGates(flagList(flags, 'feature-gates'));
+  const gates = checkGates(flagList(flags, 'feature-gates'), version);
   if (typeof gates === 'string') {
     commandFailed(io, gates);
     return;

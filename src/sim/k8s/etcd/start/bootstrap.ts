@@ -4,8 +4,10 @@
  */
 
 import type { Io } from '../../../kernel/io.ts';
+import { installedVersion } from '../../../lib/linux/packages.ts';
 import type { EtcdId } from '../../api/protocols/etcd.ts';
 import type { EtcdMember } from '../../api/protocols/etcd-maintenance.ts';
+import { etcdVersionOf } from '../../api/protocols/etcd-version.ts';
 import { reportUnsimulated } from '../../client/settings/unsimulated.ts';
 import { checkAtStart, collect, type HashView, membersThatDiffer } from '../corruption.ts';
 import { hasData, readDataFiles } from '../data-files.ts';
@@ -46,7 +48,7 @@ const NO_CLUSTER =
 
 /** Parses the flags and opens the data directory; a new member of a multi-member cluster first asks the others. */
 export function boot(me: EtcdMemory, io: Io): void {
-  const outcome = parseEtcdFlags(me.args, me.version, { env: me.env, readFile: (path) => io.readFile(path) });
+  const outcome = parseEtcdFlags(me.args, versionOf(me, io), { env: me.env, readFile: (path) => io.readFile(path) });
   if (!outcome.ok) {
     for (const line of outcome.lines) io.log(line);
     if (outcome.failure !== undefined) {
@@ -368,4 +370,9 @@ function die(io: Io, error: string): void {
   zap(io, 'fatal', 'etcdmain/etcd.go:182', 'discovery failed', { error });
   io.note(`Cannot start: ${error}`);
   io.exit(1);
+}
+
+/** That of its image's tag, `3.5.24-0` or `v3.6.8`. A binary on a machine is the one that goes with the machine's kubelet. */
+function versionOf({ imageTag }: EtcdMemory, io: Io): string {
+  return /^v?(\d+\.\d+\.\d+)/.exec(imageTag)?.[1] ?? etcdVersionOf(installedVersion(io.readFile, 'kubelet'));
 }

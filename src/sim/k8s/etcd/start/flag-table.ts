@@ -8,7 +8,7 @@ import {
   PRINTS_VERSION,
 } from '../../client/settings/common-flags.ts';
 
-/** `complaintAbout` knows the types. A name with the prefix `experimental-` is that of 3.5. */
+/** `complaintAbout` knows the types. A name with the prefix `experimental-` is that of 3.5, which 3.6 still accepts. */
 export const ETCD_FLAGS: Support = {
   works: `--config-file --name=default --data-dir --listen-peer-urls:urls=http://localhost:2380 --listen-client-urls:urls=http://localhost:2379
     --listen-metrics-urls:urls --initial-advertise-peer-urls:urls=http://localhost:2380 --advertise-client-urls:urls=http://localhost:2379
@@ -54,6 +54,9 @@ export const ETCD_FLAGS: Support = {
 /** Flags that 3.6 has removed. */
 export const UNTIL_3_5 = /^(enable-v2|experimental-enable-v2v3|proxy(-.*)?)$/;
 
+/** Flags that 3.7 has removed. */
+export const UNTIL_3_6 = /^(experimental-.*|discovery(-proxy)?)$/;
+
 /** Flags that 3.5 does not know, besides those that it has with the prefix `experimental-`. */
 export const SINCE_3_6 =
   /^(feature-gates|log-format|discovery-(token|endpoints|cert|key|cacert|user|password|insecure-.*|.*-time(out)?))$/;
@@ -61,6 +64,6 @@ export const SINCE_3_6 =
 /** @source etcd:server/features/etcd_gate.go */
 export const ETCD_GATES: Support = {
   works: 'InitialCorruptCheck CompactHashCheck LeaseCheckpoint',
-  harmless: { [ONLY_TUNING]: 'TxnModeWriteWithSharedBuffer=true' },
+  harmless: { [ONLY_TUNING]: 'TxnModeWriteWithSharedBuffer=true FastLeaseKeepAlive=true PriorityRequest' },
   notSimulated: 'AllAlpha AllBeta StopGRPCServiceOnDefrag LeaseCheckpointPersist SetMemberLocalAddr',
 };

@@ -5,7 +5,8 @@ import { findEntry, type SupportEntry } from '../../../lib/flags/support.ts';
 import { isIpv4 } from '../../../lib/network/resolver.ts';
 import { durationMs } from '../../../lib/time/time.ts';
 import { ETCD_VERSION } from '../../api/protocols/etcd-version.ts';
-import { ETCD_FLAGS, SINCE_3_6, UNTIL_3_5 } from './flag-table.ts';
+import { release } from '../versions.ts';
+import { ETCD_FLAGS, SINCE_3_6, UNTIL_3_5, UNTIL_3_6 } from './flag-table.ts';
 import { complaintAbout, featuresOf, isTrue, unsimulatedGates } from './flag-values.ts';
 import { settingsOfEnvironment, settingsOfFile } from './other-sources.ts';
 
@@ -131,8 +132,8 @@ export function parseEtcdFlags(
   if (isTrue(values.get('version') ?? 'false')) {
     const lines = [
       `etcd Version: ${version}`,
-      `Git SHA: ${version === ETCD_VERSION ? 'd2809cf' : 'Not provided (use ./build instead of go build)'}`,
-      'Go Version: go1.24.10',
+      'Git SHA: Not provided (use ./build instead of go build)',
+      'Go Version: go1.26.4',
       'Go OS/Arch: linux/amd64',
     ];
     return { ok: false, exitCode: 0, lines };
@@ -152,7 +153,8 @@ const NOTHING_AROUND: Surroundings = { env: {}, readFile: () => undefined };
 function entryOf(name: string, version: string): SupportEntry | undefined {
   const entry = findEntry(ETCD_FLAGS, `--${name}`);
   const isNew = SINCE_3_6.test(name) || entry?.names.includes(`--experimental-${name}`) === true;
-  return (/^3\.[0-5]\./.test(version) ? isNew : UNTIL_3_5.test(name)) ? undefined : entry;
+  if (release(version) < release('3.6')) return isNew ? undefined : entry;
+  return UNTIL_3_5.test(name) || (release(version) > release('3.6') && UNTIL_3_6.test(name)) ? undefined : entry;
 }
 
 function nameOf({ names: [first = ''] }: SupportEntry): string {
@@ -227,7 +229,7 @@ function build(values: ReadonlyMap<string, string>, version: string): FlagOutcom
   if (values.has('listen-client-urls') && !values.has('advertise-client-urls')) {
     return invalid('--advertise-client-urls is required when --listen-client-urls is set explicitly');
   }
-  const found = discoveryOf(text, values.has('initial-cluster'));
+  const found = discoveryOf(text, values.has('initial-cluster'), version);
   if (typeof found === 'string') return invalid(found);
   const { discovery, token } = found;
   const mode = text('auto-compaction-mode');
@@ -291,11 +293,13 @@ export function parseInitialCluster(text: string): EtcdConfig['initialCluster'] 
 function discoveryOf(
   text: (name: string) => string,
   isStatic: boolean,
+  version: string,
 ): { readonly discovery: Discovery | undefined; readonly token: string } | string {
   const [url, domain, token] = [text('discovery'), text('discovery-srv'), text('discovery-token')];
   const endpoints = text('discovery-endpoints') === '' ? [] : text('discovery-endpoints').split(',');
   if ([isStatic, url !== '', domain !== '', endpoints.length > 0].filter(Boolean).length > 1) {
-    return 'multiple discovery or bootstrap flags are set. Choose one of "initial-cluster", "discovery", "discovery-endpoints" or "discovery-srv"';
+    const byUrl = entryOf('discovery', version) === undefined ? '' : '"discovery", ';
+    return `multiple discovery or bootstrap flags are set. Choose one of "initial-cluster", ${byUrl}"discovery-endpoints" or "discovery-srv"`;
   }
   if ((token !== '') !== endpoints.length > 0) return 'both --discovery-token and --discovery-endpoints must be set';
   if (endpoints.some((endpoint) => endpoint.trim() === ''))

@@ -3,6 +3,7 @@
 import { compareText, list, nameOf, namespaceOf, objects, text } from '../../../lib/fields.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
 import { alignTabs } from '../../../lib/tabwriter.ts';
+import { KUBERNETES_VERSION, minorOf } from '../../../lib/versions/releases.ts';
 import { apiVersionOf, groupVersionsOf, pathOf, type Resource } from '../discovery.ts';
 import { KubectlError, usageError } from '../errors.ts';
 import { outputPrinter } from '../output/printers.ts';
@@ -14,8 +15,8 @@ import { clusterInfoDumpCommand } from './cluster-dump.ts';
 
 const newestClient = {
   major: '1',
-  minor: '36',
-  gitVersion: 'v1.36.2',
+  minor: String(minorOf(KUBERNETES_VERSION)),
+  gitVersion: KUBERNETES_VERSION,
   gitCommit: '0000000000000000000000000000000000000000',
   gitTreeState: 'clean',
   buildDate: '2026-06-10T00:00:00Z',

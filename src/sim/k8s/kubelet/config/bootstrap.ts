@@ -14,6 +14,7 @@ import {
   privateKeyPem,
   signingRequestPem,
 } from '../../../lib/certificates/certificate.ts';
+import { installedVersion } from '../../../lib/linux/packages.ts';
 import { formatTime } from '../../../lib/time/time.ts';
 import { SECOND } from '../../../lib/units.ts';
 import { selfSigned } from '../../api/certificates/self-signed.ts';
@@ -32,7 +33,7 @@ import { setTimer } from '../timers.ts';
 import type { KubeletConfig } from './config.ts';
 
 export const REQUESTS = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
-const USER_AGENT = 'kubelet/v1.36.2';
+const userAgentOf = (io: Io) => `kubelet/${installedVersion(io.readFile, 'kubelet')}`;
 /** Time after which a new request replaces one that nobody has signed. */
 export const SIGNING_TIMEOUT_US = 15 * 60 * SECOND;
 
@@ -65,7 +66,7 @@ export type Access =
 /** Reads the kubeconfig; without a valid certificate or token in it, the bootstrap kubeconfig, if there is one. */
 export function accessOf(io: Io, own: KubeletConfig): Access {
   const { kubeconfig, bootstrapKubeconfig, certDirectory } = own;
-  const known = loadKubeconfig(io, kubeconfig, USER_AGENT);
+  const known = loadKubeconfig(io, kubeconfig, userAgentOf(io));
   const config = known.ok ? known.config : undefined;
   const { certificate } = config?.tls ?? {};
   const notAfter = certificate === undefined ? undefined : (parseCertificates(certificate)[0]?.notAfter ?? 0);
@@ -83,7 +84,7 @@ export function accessOf(io: Io, own: KubeletConfig): Access {
     return { ok: true, client: createApiClient(config, own.apiQps, own.apiBurst) };
   }
   if (!known.ok && bootstrapKubeconfig === '') return { ok: false, error: known.error };
-  const initial = loadKubeconfig(io, bootstrapKubeconfig, USER_AGENT);
+  const initial = loadKubeconfig(io, bootstrapKubeconfig, userAgentOf(io));
   if (!initial.ok) return { ok: false, error: `unable to load bootstrap kubeconfig: ${initial.error}` };
   io.writeFile(kubeconfig, kubeconfigFor(initial.config, `${certDirectory}/kubelet-client-current.pem`));
   const client = createApiClient(initial.config, 0, 0, 'bootstrap');

@@ -7,6 +7,7 @@ import { deepFreeze } from '../../../kernel/clone.ts';
 import { at, integer, objects, record, text, texts } from '../../../lib/fields.ts';
 import { flagList, flagText, type ParsedFlags, parseFlags } from '../../../lib/flags/flag-table.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
+import { installedVersion } from '../../../lib/linux/packages.ts';
 import { durationMs } from '../../../lib/time/time.ts';
 import type { Taint } from '../../api/types.ts';
 import { checkGates, gatesOfFile } from '../../client/settings/feature-gates.ts';
@@ -114,7 +115,8 @@ const DEPRECATED =
 
 /** @returns the configuration, or the error message with which the process exits */
 export function readConfig(args: readonly string[], io: Machine): ConfigResult {
-  const parsed = parseFlags(kubeletFlags, args);
+  const version = installedVersion(io.readFile, 'kubelet');
+  const parsed = parseFlags(kubeletFlags(version), args);
   if (!parsed.ok) {
     const unknown = /^unknown command "(.*)"$/.exec(parsed.error);
     return {
@@ -126,7 +128,7 @@ export function readConfig(args: readonly string[], io: Machine): ConfigResult {
   const layers = readLayers(flags, io);
   if (typeof layers === 'string') return { ok: false, error: layers };
   const { given, effective, complaints } = layers;
-  const gates = checkGates(gatesOfFile(record(given, 'featureGates')));
+  const gates = checkGates(gatesOfFile(record(given, 'featureGates')), version);
   if (typeof gates === 'string')
     return { ok: false, error: `failed to set feature gates from initial flags-based config: ${gates}` };
   const problem = configProblem(effective);

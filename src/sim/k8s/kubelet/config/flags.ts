@@ -1,7 +1,8 @@
 /**
- * The flags of kubelet v1.36 and the fields of its KubeletConfiguration. Most settings have both spellings.
+ * The flags of the kubelet and the fields of its KubeletConfiguration. Most settings have both spellings.
  * @source cmd/kubelet/app/options, staging/src/k8s.io/kubelet/config/v1beta1/types.go, pkg/kubelet/apis/config/v1beta1/defaults.go
  */
+
 import { flagTableOf } from '../../../lib/flags/settings.ts';
 import type { Support } from '../../../lib/flags/support.ts';
 import {
@@ -11,9 +12,11 @@ import {
   NO_PROFILING,
   NO_SOCKETS,
   ONLY_CONTAINERS_ARE_KILLED,
+  ONLY_IN_OLDER_RELEASES,
   ONLY_TUNING,
   PRINTS_VERSION,
 } from '../../client/settings/common-flags.ts';
+import { flagsByVersion } from '../../client/settings/program-version.ts';
 
 export const KUBELET_SETTINGS: Support = {
   works: `--config --config-dir --kubeconfig --bootstrap-kubeconfig --cert-dir=/var/lib/kubelet/pki --hostname-override --node-ip --node-labels:map
@@ -56,7 +59,8 @@ export const KUBELET_SETTINGS: Support = {
     'the kubelet takes the cgroup driver from containerd': '--cgroup-driver|cgroupDriver=cgroupfs',
     'every machine has cgroup v2': '--fail-cgroupv1|failCgroupV1:bool=true',
     'deprecated, and without a use in the real kubelet': `--streaming-connection-idle-timeout|streamingConnectionIdleTimeout:duration=4h0m0s
-      iptablesMasqueradeBit:int=14 iptablesDropBit:int=15 --hairpin-mode|hairpinMode=promiscuous-bridge --application-metrics-count-limit:int
+      iptablesMasqueradeBit:int=14 iptablesDropBit:int=15 --hairpin-mode|hairpinMode=promiscuous-bridge`,
+    [ONLY_IN_OLDER_RELEASES]: `--application-metrics-count-limit:int
       --boot-id-file --container-hints --containerd --containerd-namespace --enable-load-reader:bool --event-storage-age-limit
       --event-storage-event-limit --global-housekeeping-interval:duration --log-cadvisor-usage:bool --machine-id-file
       --storage-driver-buffer-duration:duration --storage-driver-db --storage-driver-host --storage-driver-password --storage-driver-secure:bool
@@ -81,7 +85,7 @@ export const KUBELET_SETTINGS: Support = {
     configMapAndSecretChangeDetectionStrategy=Watch --system-reserved-cgroup|systemReservedCgroup --kube-reserved-cgroup|kubeReservedCgroup
     --enforce-node-allocatable|enforceNodeAllocatable:strings=pods --volume-plugin-dir|volumePluginDir=/usr/libexec/kubernetes/kubelet-plugins/volume/exec/
     enableSystemLogQuery:bool=false shutdownGracePeriod:duration=0s shutdownGracePeriodCriticalPods:duration=0s shutdownGracePeriodByPodPriority:any
-    --reserved-memory|reservedMemory:any memoryThrottlingFactor:float=0.9 memoryReservationPolicy=None tracing:any
+    --reserved-memory|reservedMemory:any memoryThrottlingFactor:float defaultPodSysctls:map memoryReservationPolicy=None tracing:any
     --local-storage-capacity-isolation|localStorageCapacityIsolation:bool=true --image-service-endpoint|imageServiceEndpoint
     userNamespaces.idsPerPod:int=65536`,
   goTypes: {
@@ -98,4 +102,4 @@ export const KUBELET_SETTINGS: Support = {
   },
 };
 
-export const kubeletFlags = flagTableOf(KUBELET_SETTINGS);
+export const kubeletFlags = flagsByVersion(flagTableOf(KUBELET_SETTINGS));

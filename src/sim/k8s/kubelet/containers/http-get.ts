@@ -2,6 +2,7 @@
 
 import type { ClientTls } from '../../../kernel/io.ts';
 import type { AppRequest, AppResponse } from '../../../lib/network/http.ts';
+import { MODELLED_RELEASE } from '../../../lib/versions/releases.ts';
 import type { Container, ProbeHandler } from '../../api/types.ts';
 import type { ContainerWorker } from '../pods/worker.ts';
 
@@ -16,7 +17,7 @@ export function httpGetRequest(
   address: string,
   purpose: 'probe' | 'lifecycle',
 ): AppRequest & { readonly userAgent: string } {
-  const userAgent = `kube-${purpose}/1.36`;
+  const userAgent = `kube-${purpose}/${MODELLED_RELEASE.slice(1)}`;
   const headers: Record<string, string> = { Host: address, 'User-Agent': userAgent, Accept: '*/*' };
   for (const { name, value } of httpHeaders) {
     const known = Object.keys(headers).find((key) => key.toLowerCase() === name.toLowerCase()) ?? name;

@@ -1,6 +1,6 @@
 /**
  * NodeResourcesBalancedAllocation: prefers nodes where the pod makes CPU and memory usage more balanced.
- * Since v1.36 it scores the change: 75 is neutral, 100 fully balanced by the pod, 50 fully unbalanced.
+ * It scores the change: 75 is neutral, 100 fully balanced by the pod, 50 fully unbalanced.
  * @source pkg/scheduler/framework/plugins/noderesources/balanced_allocation.go
  */
 

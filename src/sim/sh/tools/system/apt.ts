@@ -181,7 +181,7 @@ function upgrades(run: ShellRun, database: PackageDatabase, work: AptState): Pac
   return all.filter(({ old }) => !old?.isHeld);
 }
 
-/** The changes that `install`, `remove` or `purge` ask for, with words such as `kubeadm`, `kubeadm=1.36.2-1.1` or `kubeadm=1.36.2-*`. */
+/** The changes that `install`, `remove` or `purge` ask for, with words such as `kubeadm`, `kubeadm=X.Y.Z-1.1` or `kubeadm=X.Y.Z-*`. */
 function requested(
   run: ShellRun,
   database: PackageDatabase,

@@ -1,7 +1,7 @@
 /** Texts of the practice exam. */
 
-import { MODELLED_RELEASE } from '../../../../sim/cluster/spec/releases.ts';
 import { type Bilingual, counted, plural } from '../../../../sim/lib/language.ts';
+import { MODELLED_RELEASE } from '../../../../sim/lib/versions/releases.ts';
 
 const english = {
   title: 'Practice exam',

@@ -18,6 +18,7 @@ import { viewOf } from '../../../../../src/sim/k8s/controllers/manager/view.ts';
 import { type ResourceName, resourceOfKind, resources } from '../../../../../src/sim/k8s/controllers/resources.ts';
 import type { Io } from '../../../../../src/sim/kernel/io.ts';
 import { type ParsedFlags, parseFlags } from '../../../../../src/sim/lib/flags/flag-table.ts';
+import { KUBERNETES_VERSION } from '../../../../../src/sim/lib/versions/releases.ts';
 import { NOW_MS, type Patch, patched } from './objects.ts';
 
 export interface Settings {
@@ -36,7 +37,7 @@ export const answer = (body: unknown): ApiReply => ({ ok: true, status: 200, bod
 export const refusal = (status: number): ApiReply => ({ ok: false, status, reason: '', error: 'no', body: undefined });
 
 export function flagsOf(args: readonly string[]): ParsedFlags {
-  const parsed = parseFlags(controllerManagerFlags, args);
+  const parsed = parseFlags(controllerManagerFlags(KUBERNETES_VERSION), args);
   if (!parsed.ok) throw new Error(parsed.error);
   return parsed.flags;
 }

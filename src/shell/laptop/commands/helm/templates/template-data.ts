@@ -35,7 +35,7 @@ export interface ReleaseData {
 
 /** Kubernetes version and APIs of a cluster. */
 export interface Capabilities {
-  /** `v1.36.2` */
+  /** `vX.Y.Z` */
   readonly version: string;
   /** The numbers of `--kube-version` without a suffix such as `-gke.1`. Charts' ranges are checked against them. */
   readonly plainVersion?: string;

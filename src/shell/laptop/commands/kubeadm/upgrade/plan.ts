@@ -3,12 +3,12 @@
  * @source cmd/kubeadm/app/cmd/upgrade/plan.go, app/phases/upgrade/compute.go
  */
 
-import { minorOf, releaseOf, versionsOf } from '../../../../../sim/cluster/spec/releases.ts';
 import type { Flags } from '../../../../../sim/k8s/kubectl/flags.ts';
 import { nameOf, objects, text } from '../../../../../sim/lib/fields.ts';
 import type { JsonObject } from '../../../../../sim/lib/is-record.ts';
 import { alignTabs } from '../../../../../sim/lib/tabwriter.ts';
 import { isOlder } from '../../../../../sim/lib/versions/kubernetes-version.ts';
+import { minorOf, releaseOf, versionsOf } from '../../../../../sim/lib/versions/releases.ts';
 import type { CommandIo } from '../../../context/command.ts';
 import { type ClusterClient, clientOf, readConfigMap } from '../cluster-client.ts';
 import { structuredOutput } from '../flags.ts';

@@ -3,10 +3,10 @@
  * @source cmd/kubeadm/app/phases/upgrade/policy.go, app/cmd/phases/upgrade/apply/preflight.go
  */
 
-import { minorOf } from '../../../../../sim/cluster/spec/releases.ts';
 import { KubectlError } from '../../../../../sim/k8s/kubectl/errors.ts';
 import { objects, text } from '../../../../../sim/lib/fields.ts';
 import { isOlder } from '../../../../../sim/lib/versions/kubernetes-version.ts';
+import { minorOf } from '../../../../../sim/lib/versions/releases.ts';
 import type { CommandIo } from '../../../context/command.ts';
 import type { ClusterClient } from '../cluster-client.ts';
 import { versionOf } from '../installed.ts';
@@ -14,7 +14,7 @@ import { versionOf } from '../installed.ts';
 /** The kubelet may be this many minor versions older than the API server. */
 const KUBELET_SKEW = 3;
 
-/** @param wanted  `v1.36.2` @throws KubectlError that lists what forbids the upgrade */
+/** @param wanted  `vX.Y.Z` @throws KubectlError that lists what forbids the upgrade */
 export async function checkVersions(
   io: CommandIo,
   client: ClusterClient,

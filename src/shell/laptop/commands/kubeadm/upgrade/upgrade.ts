@@ -29,7 +29,7 @@ import { unifiedDiff } from '../../../../../sim/lib/unified-diff.ts';
 import { parseKubernetesVersion } from '../../../../../sim/lib/versions/kubernetes-version.ts';
 import type { CommandIo } from '../../../context/command.ts';
 import { machineOf } from '../../../context/machine-state.ts';
-import { configured, corednsFor, install } from '../addons.ts';
+import { configured, corednsFor, install, patched, withProxyMode } from '../addons.ts';
 import { type ClusterClient, clientOf, createOrUpdate, readConfigMap } from '../cluster-client.ts';
 import { dryRunClient, dryRunDirectories, printFile } from '../dry-run.ts';
 import { kubeadmFlags } from '../flags.ts';
@@ -115,11 +115,9 @@ const ADDONS: Phase<UpgradeRun> = {
       run: (run) =>
         upgradeAddon(run, 'kube-proxy', run.cluster.proxy, async () => {
           const { client, cluster, node } = run;
-          return kubeProxyObjects(
-            cluster,
-            serverOf(cluster, node),
-            await configured(client, 'kube-proxy', 'config.conf'),
-          );
+          const stored = await configured(client, 'kube-proxy', 'config.conf');
+          const manifests = kubeProxyObjects(cluster, serverOf(cluster, node), stored && withProxyMode(run.io, stored));
+          return patched(manifests, 'kubeproxy', run.patch);
         }),
     },
   ],
