@@ -15,12 +15,14 @@ const OTHER_NUMBERS = {
   'sim/addons/cluster-autoscaler/chart.ts': 'the application version of one published chart',
   'sim/apps/catalogue/images/metrics.ts': 'tags of other programs',
   'sim/apps/catalogue/images/kubernetes-tests.ts': 'tags of busybox',
+  'sim/k8s/api/pods/pod-security-checks.ts': 'history: the policy version that changed a check',
   'sim/sh/tools/options.ts': 'the versions of tar and busybox',
 };
 
 const minors = RELEASES.map(({ version }) => minorOf(version)).join('|');
 const LITERAL = new RegExp(`(?<![\\d.])1\\.(${minors})\\b|\\bminor\\b.{0,6}\\b(${minors})\\b`, 'i');
-const isRelease = (line: string) => LITERAL.test(line) && !/busybox/.test(line);
+/** The versions of busybox look the same, and so do some sizes. */
+const isRelease = (line: string) => LITERAL.test(line) && !/busybox|font:|polygons/.test(line);
 
 test('no other file of the source spells a release that a cluster can have', () => {
   const paths = readdirSync(source, { recursive: true, encoding: 'utf8' }).filter((path) =>

@@ -1,4 +1,4 @@
-/** Masks the parts of etcdctl's output that differ between runs, and between the recorded 3.4 and the simulated 3.6. Applied to both outputs. */
+/** Masks the parts of etcdctl's output that differ between runs, and between the recorded 3.4 and the simulated 3.7. Applied to both outputs. */
 import type { Answer } from './replay.ts';
 
 type Mask = readonly [RegExp, string | ((found: string, ...groups: string[]) => string)];
@@ -30,24 +30,26 @@ const MASKS: readonly Mask[] = [
 
 /** Removes from our output what is new since 3.4. @source etcd:CHANGELOG/CHANGELOG-3.5.md, CHANGELOG-3.6.md */
 const NEWER: readonly Mask[] = [
-  [/, 3\.6\.8, 3\.6\.0, SIZE, SIZE, \d+%, SIZE,(.*), , false$/gm, ', VERSION, SIZE,$1'],
-  [/(\| 3\.6\.8 \|) 3\.6\.0 \| SIZE \| SIZE \| \d+% \| SIZE \|(.*)\| \| false \|$/gm, '| VERSION | SIZE |$2|'],
+  [/, 3\.7\.0, 3\.7\.0, SIZE, SIZE, \d+%, SIZE,(.*), , false$/gm, ', VERSION, SIZE,$1'],
+  [/(\| 3\.7\.0 \|) 3\.7\.0 \| SIZE \| SIZE \| \d+% \| SIZE \|(.*)\| \| false \|$/gm, '| VERSION | SIZE |$2|'],
   [/ STORAGE VERSION \| DB SIZE \| IN USE \| PERCENTAGE NOT IN USE \| QUOTA \|/g, ' DB SIZE |'],
   [/ DOWNGRADE TARGET VERSION \| DOWNGRADE ENABLED \|| HASH REVISION \|/g, ''],
-  [/,"storageVersion":"3\.6\.0","dbSizeQuota": N,"downgradeInfo":\{\}|,"hash_revision":\d+|,"version":"3\.6\.0"/g, ''],
+  [/,"storageVersion":"3\.7\.0","dbSizeQuota": N,"downgradeInfo":\{\}|,"hash_revision":\d+|,"version":"3\.7\.0"(?=\})/g, ''],
   [/^"(StorageVersion|DBSizeInUse|DBSizeQuota|Downgrade\w+|HashRevision)" .*\n/gm, ''],
   [/^(\S+:\d+, HASH), \d+$/gm, '$1'],
   [/^(\| \S+:\d+ \| HASH \|) \d+ \|$/gm, '$1'],
-  [/(?<=, SIZE), 3\.6\.0$|(?<=\| SIZE \|) 3\.6\.0 \|$|(?<=\| TOTAL SIZE \|) VERSION \|/gm, ''],
+  [/(?<=, SIZE), 3\.7\.0$|(?<=\| SIZE \|) 3\.7\.0 \|$|(?<=\| TOTAL SIZE \|) VERSION \|/gm, ''],
   // The continuation row of a table has more columns on both sides.
   [/^(\| )+(alarm:\w+)( \|)+$/gm, '| $2 |'],
   [/(?<="totalKey":|"Keys" : )\d+|(?<=^\|? ?HASH[, |]+\d+[, |]+)\d+/gm, 'N'],
   [/exists$|not empty or could not be read$/gm, 'EXISTS'],
   [/^LOGGED Trimming.*\n/gm, ''],
-  [/^Server version 3\.6\.8\n|^"Version" : "3\.6\.0"\n/gm, ''],
+  [/^Server version 3\.7\.0\n|(?<=^"Size" .*\n)"Version" : "3\.7\.0"\n/gm, ''],
   [/(?<=^Member ID added) as learner/gm, ''],
   [/(?<=Finished defragmenting etcd member\[\S+\])\. took TOOK/g, ''],
-  [/3\.(4\.23|6\.8)|(?<=^API version: )3\.\d/gm, 'VERSION'],
+  [/3\.(4\.23|7\.0)|(?<=^API version: )3\.\d/gm, 'VERSION'],
+  // 3.4 printed an error of the command line a second time.
+  [/^((Error: .*\n)Run .* for usage\.\n)\2/gm, '$1'],
   // 3.4 did not treat this error as final and retried a hundred times.
   [/^(FAILED TRY rpc error: code = )\w+( desc = etcdserver: rpc not supported for learner\n)(\1\w+\2)*/gm, '$1FINAL$2'],
 ];

@@ -18,7 +18,7 @@ function withSize(size: string | undefined): EtcdWorld {
 }
 
 /** Starts the member `infraN` on a new host with the address 10.0.1.N. */
-function join(world: EtcdWorld, number: number, flags = service()): void {
+function join(world: EtcdWorld, number: number, flags = service(), tag = ''): void {
   const [name, url] = [`infra${number}`, `http://10.0.1.${number}:2380`];
   if (!world.kernel.state.hosts.has(name)) addHost(world.kernel.state, name, `10.0.1.${number}`);
   world.launch(name, [
@@ -27,7 +27,7 @@ function join(world: EtcdWorld, number: number, flags = service()): void {
     `--listen-peer-urls=${url}`,
     `--initial-advertise-peer-urls=${url}`,
     ...flags,
-  ]);
+  ], 'etcd', tag);
   world.run(0.5);
 }
 
@@ -135,10 +135,10 @@ describe('a discovery service', () => {
   });
 });
 
-describe('the old discovery by URL', () => {
+describe('the old discovery by URL of etcd 3.6', () => {
   it('fails at an etcd, which no longer serves the v2 API', () => {
     const world = withSize('1');
-    join(world, 1, ['--discovery=http://10.0.0.11:2379/v2/keys/token']);
+    join(world, 1, ['--discovery=http://10.0.0.11:2379/v2/keys/token'], '3.6.8');
     expect(world.logged('infra1', 'V2 discovery is deprecated!')).toHaveLength(1);
     expect(world.logged('infra1', /^failed to bootstrap/)).toMatchObject([
       { error: 'failed to join discovery cluster (discovery: bad discovery endpoint)', 'discovery-endpoints': [] },
@@ -150,7 +150,7 @@ describe('the old discovery by URL', () => {
     ['https://10.0.0.11/token', 443],
   ])('keeps trying %s while nothing listens on port %i', (url, port) => {
     const world = withSize('1');
-    join(world, 1, [`--discovery=${url}`]);
+    join(world, 1, [`--discovery=${url}`], '3.6.8');
     world.run(2);
     const failure = { 'discovery-url': url, 'err-detail': expect.stringContaining(`10.0.0.11:${port}`) };
     expect(world.logged('infra1', 'failed to get from discovery server')).toMatchObject([failure, failure]);

@@ -90,10 +90,10 @@ export class EtcdWorld {
   }
 
   /** Runs any command line on a host. @param name  of the process and its log */
-  launch(host: string, [program = '', ...args]: readonly string[], name = 'etcd'): void {
+  launch(host: string, [program = '', ...args]: readonly string[], name = 'etcd', tag = ''): void {
     this.kernel.processes.spawn(
       host,
-      { name, program, args, log: name },
+      { name, program, args, log: name, config: { tag } },
       this.kernel.state.processes.get('laptop/client'),
     );
   }

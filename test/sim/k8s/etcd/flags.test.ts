@@ -45,7 +45,6 @@ describe('the command line of etcd', () => {
     ],
     ['--listen-metrics-urls=', { listenMetricsUrls: [] }],
     ['--watch-progress-notify-interval=0', { watchProgressIntervalUs: 600 * SECOND }],
-    ['--experimental-watch-progress-notify-interval=5s', { watchProgressIntervalUs: 5 * SECOND }],
     ['--auto-compaction-retention=2', { compaction: { mode: 'periodic', retention: 7_200 * SECOND } }],
     ['--auto-compaction-retention=5m', { compaction: { mode: 'periodic', retention: 300 * SECOND } }],
     [
@@ -54,8 +53,6 @@ describe('the command line of etcd', () => {
     ],
     ['--auto-compaction-mode=revision', { compaction: undefined }],
     ['--feature-gates=LeaseCheckpoint=true,CompactHashCheck=false', { features: ['LeaseCheckpoint'] }],
-    ['--experimental-initial-corrupt-check', { features: ['InitialCorruptCheck'] }],
-    ['--discovery=http://a/b', { discovery: { kind: 'url', url: 'http://a/b' }, initialClusterToken: 'http://a/b' }],
     ['--discovery-srv=a --discovery-srv-name=b', { discovery: { kind: 'srv', domain: 'a', serviceName: 'b' } }],
     [
       '--discovery-token=t --discovery-endpoints=a:1,b:1',
@@ -109,7 +106,7 @@ describe('the command line of etcd', () => {
     ['--listen-peer-urls=http://cp-1:2380', 'expected IP in URL for binding (http://cp-1:2380)'],
     ['--auto-compaction-mode=daily', 'unknown auto-compaction-mode "daily"'],
     ['--initial-cluster=a=http://a:1 --discovery-srv=a', oneMethod],
-    ['--discovery=http://a --discovery-endpoints=a:1', oneMethod],
+    ['--discovery-srv=a --discovery-endpoints=a:1', oneMethod],
     ['--discovery-endpoints=a:1', 'both --discovery-token and --discovery-endpoints must be set'],
   ])('exits with 1 for %s', (line, failure) => {
     expect(parse(line)).toMatchObject({ ok: false, exitCode: 1, failure });
@@ -119,11 +116,16 @@ describe('the command line of etcd', () => {
     expect(parse(line)).toMatchObject({ ok: false, exitCode: 0, lines: expect.arrayContaining(['Usage:']) });
   });
 
-  it('prints its version, with a commit only for the release that we model', () => {
-    expect(JSON.stringify(parse('--version'))).toMatch(/"exitCode":0.*Git SHA: [0-9a-f]{7}"/);
-    expect(JSON.stringify(parseEtcdFlags(['--version'], '3.5.1'))).toMatch(
-      /etcd Version: 3\.5\.1.*Git SHA: Not provided/,
-    );
+  it.each([
+    ['--experimental-watch-progress-notify-interval=5s', { watchProgressIntervalUs: 5 * SECOND }],
+    ['--experimental-initial-corrupt-check', { features: ['InitialCorruptCheck'] }],
+    ['--discovery=http://a/b', { discovery: { kind: 'url', url: 'http://a/b' }, initialClusterToken: 'http://a/b' }],
+  ])('takes %s in 3.6', (flag, config) => {
+    expect(parseEtcdFlags([flag], '3.6.8')).toMatchObject({ ok: true, config });
+  });
+
+  it('prints its version', () => {
+    expect(JSON.stringify(parseEtcdFlags(['--version'], '3.5.1'))).toMatch(/"exitCode":0.*etcd Version: 3\.5\.1/);
   });
 
   it.each([

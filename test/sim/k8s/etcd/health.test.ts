@@ -26,7 +26,7 @@ describe('a member', () => {
     ['/livez?verbose', '200 [+]serializable_read ok\nok\n'],
     ['/readyz/non_learner?verbose', '200 [+]non_learner ok\nok\n'],
     ['/livez/non_learner', '404 404 page not found\n'],
-    ['/version', '200 {"etcdserver":"3.6.8","etcdcluster":"3.6.0","storage":"3.6.0"}'],
+    ['/version', '200 {"etcdserver":"3.7.0","etcdcluster":"3.7.0","storage":"3.7.0"}'],
   ])('answers %s', (url, answer) => {
     expect(probe(running(1), 'cp-1', url)).toBe(answer);
   });

@@ -79,7 +79,7 @@ describe('a member that restarts', () => {
     expect(world.logged('cp-1', /corruption/)).toEqual([]);
     expect(world.logged('cp-1', 'starting etcd server')).toMatchObject([
       { 'cluster-version': 'to_be_decided' },
-      { 'cluster-version': '3.6' },
+      { 'cluster-version': '3.7' },
     ]);
   });
 

@@ -68,29 +68,29 @@ describe('versions of etcd', () => {
   it('refuses to start an older binary on newer data until a downgrade is enabled', () => {
     const world = new EtcdWorld(3);
     world.run(10);
-    replaceBinary(world, 'cp-2', OLD);
+    replaceBinary(world, 'cp-2', '3.6.8-0');
     expect(world.state('cp-2')).toBeUndefined();
     expect(world.log('cp-2')).toContain(
-      '"msg":"invalid downgrade; server version is lower than determined cluster version","current-server-version":"3.5.24","determined-cluster-version":"3.6"',
+      '"msg":"invalid downgrade; server version is lower than determined cluster version","current-server-version":"3.6.0","determined-cluster-version":"3.7"',
     );
     const ask = (action: 'VALIDATE' | 'ENABLE', version: string) =>
       world.error<'Downgrade'>('cp-1', { method: 'Downgrade', action, version });
     expect(ask('VALIDATE', 'old')).toBe('etcdserver: wrong downgrade target version format');
-    expect(ask('VALIDATE', '3.4.0')).toBe('etcdserver: invalid downgrade target version');
-    expect(ask('VALIDATE', '3.5.0')).toBe('ok');
-    expect(ask('ENABLE', '3.5')).toBe('ok');
-    expect(ask('ENABLE', '3.5')).toBe('etcdserver: cluster has a downgrade job in progress');
+    expect(ask('VALIDATE', '3.5.0')).toBe('etcdserver: invalid downgrade target version');
+    expect(ask('VALIDATE', '3.6.0')).toBe('ok');
+    expect(ask('ENABLE', '3.6')).toBe('ok');
+    expect(ask('ENABLE', '3.6')).toBe('etcdserver: cluster has a downgrade job in progress');
     // While a member is down its version is unknown, so the cluster version does not change.
     world.run(10);
-    expect(world.disk('cp-1').store.clusterVersion).toBe('3.6.0');
+    expect(world.disk('cp-1').store.clusterVersion).toBe('3.7.0');
     world.start('cp-2');
     world.run(10);
     expect(world.good<'Status'>('cp-3', { method: 'Status' })).toMatchObject({
-      storageVersion: '3.5.0',
-      downgradeTarget: '3.5.0',
+      storageVersion: '3.6.0',
+      downgradeTarget: '3.6.0',
     });
-    for (const name of world.names) replaceBinary(world, name, OLD);
-    expect(new Set(versions(world))).toEqual(new Set(['3.5.24//3.5.0']));
+    for (const name of world.names) replaceBinary(world, name, '3.6.8-0');
+    expect(new Set(versions(world))).toEqual(new Set(['3.6.8/3.6.0/3.6.0']));
     expect(world.disk('cp-1').store.downgradeTarget).toBe('');
     expect(world.names.map((name) => world.log(name)).join()).toContain('"msg":"the cluster has been downgraded"');
   });
@@ -98,12 +98,12 @@ describe('versions of etcd', () => {
   it('raises the cluster version again when the downgrade is cancelled', () => {
     const world = new EtcdWorld(1);
     world.run(10);
-    world.good<'Downgrade'>('cp-1', { method: 'Downgrade', action: 'ENABLE', version: '3.5' });
+    world.good<'Downgrade'>('cp-1', { method: 'Downgrade', action: 'ENABLE', version: '3.6' });
     world.run(10);
-    expect(versions(world)).toEqual(['3.6.8/3.5.0/3.5.0']);
+    expect(versions(world)).toEqual(['3.7.0/3.6.0/3.6.0']);
     world.good<'Downgrade'>('cp-1', { method: 'Downgrade', action: 'CANCEL', version: '' });
     world.run(10);
-    expect(versions(world)).toEqual(['3.6.8/3.6.0/3.6.0']);
+    expect(versions(world)).toEqual(['3.7.0/3.7.0/3.7.0']);
   });
 
   it('does not let an older member join', () => {
@@ -119,11 +119,11 @@ describe('versions of etcd', () => {
   it('does not let a member of the current version join during a downgrade', () => {
     const world = new EtcdWorld(1);
     world.run(10);
-    world.good('cp-1', { method: 'Downgrade', action: 'ENABLE', version: '3.5' });
+    world.good('cp-1', { method: 'Downgrade', action: 'ENABLE', version: '3.6' });
     world.good('cp-1', { method: 'MemberAdd', peerUrls: [`http://${world.ip('extra')}:2380`], isLearner: true });
     world.start('extra', world.args('extra', ['cp-1', 'extra'], 'existing'));
     world.run(2);
-    expect(world.log('extra')).toMatch(/too low".*"minimum-cluster-version-supported":"3.7.0"/);
+    expect(world.log('extra')).toMatch(/too low".*"minimum-cluster-version-supported":"3.8.0"/);
   });
 
   it('panics as 3.6 on the data of a newer cluster', () => {

@@ -58,7 +58,7 @@ test.each([
   ['version --warnings-as-errors', 'error', 1],
 ])('%s reports a server that is two versions older', async (line, prefix, code) => {
   expect(await against({ status: 200, body: { minor: '34', gitVersion: 'v1.34.0' } }, line)).toMatchObject({
-    err: `${prefix}: version difference between client (1.36) and server (1.34) exceeds the supported minor version skew of +/-1\n`,
+    err: `${prefix}: version difference between client (1.37) and server (1.34) exceeds the supported minor version skew of +/-1\n`,
     code,
   });
 });

@@ -58,7 +58,7 @@ describe('an HTTP hook', () => {
     [{ port: 8080 }, { hostNetwork: true }, `${NODE_IP}:8080`],
   ])('succeeds with any status: %j %j', (httpGet, spec, Host) => {
     const { node, requests } = hooked(httpGet, () => ({ status: 500 }), spec);
-    expect(requests).toMatchObject([{ path: '/', headers: { Host, 'User-Agent': 'kube-lifecycle/1.36' } }]);
+    expect(requests).toMatchObject([{ path: '/', headers: { Host, 'User-Agent': 'kube-lifecycle/1.37' } }]);
     expect([node.summary(), ...node.warnings()]).toEqual(['Running web=running']);
   });
 
@@ -97,7 +97,7 @@ describe('the request of a probe or hook', () => {
   it.each([
     [
       { host: 'shop', accept: 'a/b' },
-      { Host: 'shop', 'User-Agent': 'kube-probe/1.36', Accept: 'a/b' },
+      { Host: 'shop', 'User-Agent': 'kube-probe/1.37', Accept: 'a/b' },
     ],
     [
       { Accept: '', 'user-agent': '', Own: '' },

@@ -134,7 +134,8 @@ const READERS: Readonly<Record<string, Reader>> = {
     folder: 'sim/k8s/etcd',
     file: 'start/flags.ts',
     read(flags) {
-      const read = parseEtcdFlags(flags, undefined, { env: {}, readFile: () => 'name: from-file' });
+      // 3.6 knows both spellings of a flag.
+      const read = parseEtcdFlags(flags, '3.6.8', { env: {}, readFile: () => 'name: from-file' });
       return read.ok ? read.config : (read.failure ?? read.lines[0] ?? '');
     },
     needs: {

@@ -1,4 +1,5 @@
 /** Gives each component all its settings that are not simulated, and expects the terminal to name every one. */
+import { isKnownTo, KUBERNETES_VERSION } from '../../../../src/sim/lib/versions/releases.ts';
 import { expect, test } from 'vitest';
 import { parseEtcdFlags } from '../../../../src/sim/k8s/etcd/start/flags.ts';
 import type { Support } from '../../../../src/sim/lib/flags/support.ts';
@@ -36,9 +37,9 @@ test.each([
   ['kube-proxy', table('kube-proxy')],
   ['etcd', ETCD],
 ])('flags of %s', async (command, support) => {
-  // etcd reports a flag by its first name, and 3.6 has lost those of the old API.
+  // etcd reports a flag by its first name, and has lost those of the old API and the experimental ones.
   const flags = spellings(support, true).filter(
-    ({ name, entry }) => name === entry.names[0] && !(support === ETCD && /v2|^--proxy/.test(name)),
+    ({ name, entry }) => name === entry.names[0] && !(support === ETCD && /v2|proxy|experimental/.test(name)),
   );
   const words = flags.map(({ name, entry }) => `'${name}=${sampleText(entry)}'`);
   expect(await noticed(`timeout 1 ${command} ${words.join(' ')}`)).toEqual(flags.map(({ name }) => name).sort());
@@ -61,7 +62,7 @@ test.each([
 });
 
 test('feature gates', async () => {
-  const gates = withVerdict(table('Feature gates'), 'notSimulated');
+  const gates = withVerdict(table('Feature gates'), 'notSimulated').filter(({ names }) => isKnownTo(KUBERNETES_VERSION, names[0]!));
   const words = gates.map(({ names, default: usual }) => `${names[0]}=${usual !== 'true'}`);
   const wanted = gates.map(({ names }) => `feature gate ${names[0]}`).sort();
   expect(await noticed(`timeout 1 kubelet --feature-gates=${words.join()}`)).toEqual(wanted);

@@ -20,7 +20,7 @@ const TITLES = {
 const ONLY_REAL = ['--help', '--pod-infra-container-image'];
 /** Newer than v1.34, or hidden from its help. */
 const ONLY_OURS =
-  /^--(min-compatibility-version|tls-curve-preferences|controller-shutdown-timeout|concurrent-(device-taint-eviction|resourceclaim)-syncs|node-sync-period|apiserver-count|default-watch-cache-size|kubelet(-read-only)?-port|(healthz|metrics)-port)$/;
+  /^--(min-compatibility-version|tls-curve-preferences|controller-shutdown-timeout|concurrent-(device-taint-eviction|disruption|resourceclaim)-syncs|node-sync-period|apiserver-count|default-watch-cache-size|kubelet(-read-only)?-port|(healthz|metrics)-port)$/;
 
 const flagsIn = (help: string) => Array.from(help.matchAll(/^ +(?:-\w, )?(--[a-z\d-]+)/gm), ([, name = '']) => name);
 

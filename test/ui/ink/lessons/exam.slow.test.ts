@@ -58,7 +58,7 @@ test('an exam tells nothing before its end, then gives the score, the solutions 
   const { exam, task } = examOf(3);
   const { fitsEverywhere, screen, sees, app, type } = await open('en', { exam });
   await fitsEverywhere('This is not the real exam');
-  await fitsEverywhere('v1.36');
+  await fitsEverywhere('v1.37');
   type('\r');
   await sees('Cluster 1 · context kubernetes-admin@kubernetes');
   expect(screen()).toMatch(/0:2\d:\d\d left/);
