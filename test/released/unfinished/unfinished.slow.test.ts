@@ -5,10 +5,11 @@
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
+import { brotliDecompressSync, gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { setUp } from '../../../src/host/cli/commands/tutor.ts';
 import { createOutsideEditor } from '../../../src/host/nodejs/outside-editor.ts';
+import { enter } from '../../../src/lessons/start/prepare.ts';
 import { sessionFromJson } from '../../../src/shell/laptop/sessions/session-text.ts';
 import { tryToOpen } from '../../../src/shell/laptop/sessions/try-session.ts';
 import { objectNamed } from '../../../src/sim/cluster/observe/objects.ts';
@@ -195,4 +196,18 @@ describe('an interrupted talk', { timeout: 60_000 }, () => {
     expect(message).toMatch(/has its cluster as talk\. Wrong: progress\.beat\.$/);
     expect(await hasConfigMap(state('sandbox/talk.k8sd'))).toBe(true);
   });
+});
+
+test('an upgrade from 1.35 that 1.5.0 has saved goes on at its task, and its cluster can still be upgraded', async () => {
+  const saved = brotliDecompressSync(readFileSync(join(import.meta.dirname, 'upgrade-day-1.5.0.json.br')));
+  writeFileSync(state('lessons/upgrade-day.json'), saved);
+  const run = (await (await start()).lessons.start('upgrade-day'))!;
+  expect(run.arrivalNotes.movedTo).toBe('upgrade-day');
+  expect(await type(run, 'kubectl version')).toContain('Server Version: v1.37.3');
+  expect(await type(run, 'ssh node-1 bash < new-kubelet.sh')).toBe('Kubernetes v1.37.3\n');
+
+  const old = await tryToOpen(sessionFromJson(readFileSync(state('sandbox/upgrade-day.k8sd'), 'utf8')));
+  if (!old.ok) throw new Error(old.problem);
+  const script = `ssh node-1 bash < new-kubelet.sh; sleep 15; kubectl get nodes -o jsonpath='{..kubeletVersion}'`;
+  expect((await enter(old.world).shell.runScript(script)).stdout).toBe('Kubernetes v1.36.2\nv1.36.2 v1.36.2 v1.36.2');
 });
