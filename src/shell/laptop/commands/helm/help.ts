@@ -1,23 +1,12 @@
 /** Output of `--help` in helm's layout. */
 import { type FlagSpec, parseSpecs } from '../../../../sim/k8s/kubectl/flags.ts';
-import { commandNamed, commands, commandsBelow, GLOBAL_FLAGS } from './command-table.ts';
+import { verdictOf } from '../../../../sim/lib/flags/idle-flags.ts';
+import { commandNamed, commands, commandsBelow, GLOBAL_FLAGS, HELM_IDLE_FLAGS } from './command-table.ts';
+import { meaningOf } from './flag-meanings.ts';
 
 const TYPES = { switch: '', text: ' string', list: ' strings', number: ' int', duration: ' duration' } as const;
 
-/** Descriptions of flags whose names do not explain them. */
-const MEANINGS: Readonly<Record<string, string>> = {
-  'all-namespaces': 'releases of all namespaces',
-  'create-namespace': 'make the namespace of the release if there is none',
-  'dry-run': 'show what would be done: "client" asks nobody, "server" asks the cluster',
-  install: 'install the release if there is none',
-  'keep-history': 'delete the objects, but remember the revisions',
-  output: 'table, json or yaml',
-  'reuse-values': "keep the last release's values, and merge what is new",
-  'rollback-on-failure': 'go back to what was before if it fails',
-  set: 'values: key1=val1,key2.inner=val2,list={a,b}',
-  values: 'a YAML file with values',
-  wait: 'wait until the objects are ready: watcher, hookOnly or legacy',
-};
+const EMPTY_DEFAULTS = ['', "''", '[]', '0', 'false'];
 
 export function helpFor(path: string): string {
   const facts = commands.get(path);
@@ -31,8 +20,8 @@ export function helpFor(path: string): string {
     const full = (child: string) => commands.get(path === '' ? child : `${path} ${child}`)?.short ?? '';
     parts.push('Available Commands:', ...below.map((child) => `  ${child.padEnd(11)} ${full(child)}`), '');
   }
-  if (facts !== undefined && facts.flags.length > 0) parts.push('Flags:', ...flagLines(facts.flags), '');
-  parts.push(facts === undefined ? 'Flags:' : 'Global Flags:', ...flagLines(parseSpecs(GLOBAL_FLAGS)));
+  if (facts !== undefined && facts.flags.length > 0) parts.push('Flags:', ...flagLines(path, facts.flags), '');
+  parts.push(facts === undefined ? 'Flags:' : 'Global Flags:', ...flagLines(path, parseSpecs(GLOBAL_FLAGS)));
   if (below.length > 0) parts.push('', `Use "${name} [command] --help" for more information about a command.`);
   return `${parts.join('\n')}\n`;
 }
@@ -54,14 +43,20 @@ export function topicOf(words: readonly string[]): string | undefined {
   return path;
 }
 
-function flagLines(specs: readonly FlagSpec[]): string[] {
+function flagLines(path: string, specs: readonly FlagSpec[]): string[] {
   const rows = specs
     .filter(({ hidden }) => !hidden)
     .sort((a, b) => (a.name < b.name ? -1 : 1))
-    .map(
-      ({ name, short, kind }) =>
-        [`${short === '' ? '    ' : `-${short}, `}--${name}${TYPES[kind]}`, MEANINGS[name] ?? ''] as const,
-    );
-  const width = Math.max(...rows.map(([flag]) => flag.length)) + 3;
-  return rows.map(([flag, meaning]) => `  ${flag.padEnd(width)}${meaning}`.trimEnd());
+    .map((spec) => ({
+      flag: `${spec.short === '' ? '    ' : `-${spec.short}, `}--${spec.name}${TYPES[spec.kind]}`,
+      meaning: describeFlag(path, spec),
+    }));
+  const width = Math.max(...rows.map(({ flag }) => flag.length)) + 3;
+  return rows.map(({ flag, meaning }) => `  ${flag.padEnd(width)}${meaning}`);
+}
+
+function describeFlag(path: string, { initial, name }: FlagSpec): string {
+  const meaning = meaningOf(path, name) ?? '';
+  if (verdictOf(HELM_IDLE_FLAGS, path, name) === 'notSimulated') return `${meaning} (not simulated)`;
+  return EMPTY_DEFAULTS.includes(initial) ? meaning : `${meaning} (default ${initial.replaceAll("'", '"')})`;
 }
