@@ -5,6 +5,7 @@ minutes: 5
 find: [<newer>]
 draw: { older newer: [a, b, c, d] }
 settle: 1s
+lacksEtcdctlSettings: true
 setup: |
   k create configmap <lost>
   ssh cp-1 'mkdir /opt/backups; etcdctl snapshot save /opt/backups/<older>.db'

@@ -3,6 +3,7 @@ skills: [etcd-backup]
 study: [etcd-yesterday]
 draw: { directory: [/var/lib/etcd, /var/lib/restored, /var/lib/etcd-new] }
 settle: 1s
+lacksEtcdctlSettings: true
 setup: |
   k create configmap <app> --from-literal=colour=red
   ssh cp-1 etcdctl snapshot save /opt/backup.db

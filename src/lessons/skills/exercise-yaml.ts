@@ -1,7 +1,7 @@
 /** Reads the file of an exercise: a task with hints, or a prediction. `lessons-content/exercises/README.md` is for authors. */
 
 import type { Files } from '../../platform/files.ts';
-import { fields, list, named, number, optional, text } from '../../sim/lib/schema/shape.ts';
+import { fields, flag, list, named, number, optional, text } from '../../sim/lib/schema/shape.ts';
 import type { SchemaError, YamlPosition } from '../../sim/lib/schema/yaml-position.ts';
 import {
   languages,
@@ -52,6 +52,7 @@ const common = {
   study: studyField('The lessons that teach it; the end of the exercise leads to the first'),
   hints: list('From where to look to what to type', fields('A hint', languages), 1),
   picture: list('As in a lesson; the scene is shown once the exercise is solved', text('An object')),
+  lacksEtcdctlSettings: flag('etcdctl needs its certificates after the set-up, as in an exam', false),
   note: fields('What to keep, shown at the end', languages),
 };
 
@@ -80,8 +81,8 @@ export function readExercise(file: TaskFile, seed: number, complaints: SchemaErr
 
 function exerciseAt(root: YamlPosition, template: Template, id: string, seed: number): Exercise {
   const read = root.at('options').value === undefined ? typedShape.read(root) : predictionShape.read(root);
-  const { skills, study, hints, picture } = read;
-  const task = taskOf(read, id, CLUSTER_SEED, rulingForAll('remark'));
+  const { skills, study, hints, picture, lacksEtcdctlSettings } = read;
+  const task = { ...taskOf(read, id, CLUSTER_SEED, rulingForAll('remark')), lacksEtcdctlSettings };
   const head = { id, skill: skills[0] ?? '', lesson: study[0] ?? '', alsoTaughtBy: study.slice(1) };
   const exercise = { seed, task, hints, picture, hidden: hiddenValuesOf(template) };
   if (!('options' in read)) {

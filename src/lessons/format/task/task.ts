@@ -36,7 +36,7 @@ export interface Start {
   readonly isWorldShared?: boolean;
   /** The changes are made in `world`, in this order. */
   readonly changes?: readonly Change[];
-  /** The learner gives etcdctl its certificates, as on a real node. The commands of lessons and exercises rely on `ETCDCTL_*`. */
+  /** The learner gives etcdctl its certificates, as on a real node. The commands of lessons and of most exercises rely on `ETCDCTL_*`. */
   readonly lacksEtcdctlSettings?: boolean;
 }
 
