@@ -26,5 +26,5 @@ solutions:
   - ssh node-1 iptables-save -t nat | grep 'KUBE-SERVICES.*dport <port>' | grep -o 'KUBE-SVC-.*' > /opt/answer
 alsoWrong: { "dport <port>": "dport <second>" }
 note:
-  en: "`KUBE-SERVICES` matches the address and port of a Service. Its `KUBE-SVC` chain picks an endpoint at random, and a `KUBE-SEP` chain puts in that pod's address. The mode nftables, planned as the default after v1.37, has other chains."
-  es: "`KUBE-SERVICES` reconoce la dirección y el puerto de un Service. Su cadena `KUBE-SVC` elige un endpoint al azar, y una cadena `KUBE-SEP` pone la dirección de ese pod. El modo nftables, previsto como predeterminado después de la v1.37, tiene otras cadenas."
+  en: "`KUBE-SERVICES` matches the address and port of a Service. Its `KUBE-SVC` chain picks an endpoint at random, and a `KUBE-SEP` chain puts in that pod's address. The mode nftables, planned as the default in v1.40, has other chains."
+  es: "`KUBE-SERVICES` reconoce la dirección y el puerto de un Service. Su cadena `KUBE-SVC` elige un endpoint al azar, y una cadena `KUBE-SEP` pone la dirección de ese pod. El modo nftables, previsto como predeterminado en la v1.40, tiene otras cadenas."
