@@ -121,7 +121,7 @@ test('in an exam the default editor is vi, if there is one and the user has chos
   expect(await opened({ PATH: `${PATH}:${process.env['PATH']}`, EDITOR: `sh -c 'printf own > "$0"'` })).toBe('own');
 });
 
-test("an exam's next task gets the .vimrc, unless it has its own", async () => {
+test('the next shell with the same settings gets the .vimrc, unless it has its own', async () => {
   const shared = new SharedSettings();
   const openTask = () => createShell(createGateway(world.fork()), { shared });
   const [first, second] = [openTask(), openTask()];

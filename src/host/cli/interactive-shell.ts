@@ -42,7 +42,9 @@ function watchingPace(gateway: Gateway): Pace {
 const finished = (word: string) => (/[/=]$/.test(word) ? word : `${word} `);
 
 /** Handles lines that are meant for the program around the shell. */
-export interface ShellHost extends Pick<ShellOptions, 'language' | 'replacements' | 'shared'> {
+export interface ShellHost extends Pick<ShellOptions, 'language' | 'replacements'> {
+  /** The aliases, variables and functions of a cluster's shell. */
+  settingsOf(world: World): ShellOptions['shared'];
   /** @returns undefined if the line is for the shell; otherwise the cluster to continue with, or `leave` */
   take(line: string, isOutermost: boolean): Promise<World | 'leave'> | undefined;
   /** Opens the shell of a cluster. */
@@ -88,7 +90,7 @@ export async function runInteractiveShell(
       edit,
       language: () => language,
       replacements: host?.replacements,
-      shared: host?.shared,
+      shared: host?.settingsOf(opened),
     });
     entered.gateway.pace = watchingPace(entered.gateway);
     shells.set(opened, entered.shell);
@@ -136,7 +138,10 @@ export async function runInteractiveShell(
       return;
     }
     if (next !== undefined) {
+      const before = shell;
       shell = shells.get(next) ?? openShell(next);
+      // The arrow keys recall only the lines of this shell. readline uses this very array.
+      if (shell !== before) history.splice(0, history.length, ...shell.history().toReversed());
       return ask();
     }
     if (/^\s*(exit|logout)\s*$/.test(line) && isOutermost(shell.place())) {

@@ -1,7 +1,7 @@
 /** A practice exam in the interactive shell, for pipes, screen readers and `--json`. */
 
 import { type ExamLibrary, openExamLibrary } from '../../lessons/exam/library.ts';
-import { commandWordsOf, type ExamPlan } from '../../lessons/exam/plan.ts';
+import { commandWordsOf, type ExamPlan, examNameOf } from '../../lessons/exam/plan.ts';
 import { type ExamResult, type GradedTask, resultOf } from '../../lessons/exam/result.ts';
 import { beginSitting, gradeAll, type Sitting } from '../../lessons/exam/sitting.ts';
 import { openLessons } from '../../lessons/format/load/open-lessons.ts';
@@ -17,7 +17,7 @@ import type { Text } from '../../ui/tutor/app/text/text.ts';
 import { textFor } from '../../ui/tutor/app/text/text.ts';
 import { examTaskItems } from '../../ui/tutor/app/views/header.ts';
 import { debriefOf, earlierScoresOf, scoreOf } from '../../ui/tutor/modes/exam/pages.ts';
-import { taskMarkdown } from '../../ui/tutor/modes/exam/sentences.ts';
+import { describeRules, taskMarkdown } from '../../ui/tutor/modes/exam/sentences.ts';
 import {
   disabledAids,
   endCommandOf,
@@ -27,6 +27,7 @@ import {
 } from '../../ui/tutor/modes/exam/typed-commands.ts';
 import { ExamStore } from '../../ui/tutor/saving/exam/exam-store.ts';
 import { isGraded, planToContinue } from '../../ui/tutor/saving/exam/sitting-file.ts';
+import { examScoreOf } from '../../ui/tutor/saving/progress/exam-scores.ts';
 import { closeProgress } from '../../ui/tutor/saving/progress/progress-notices.ts';
 import { ProgressStore } from '../../ui/tutor/saving/progress/progress-store.ts';
 import { neutralise } from '../../ui/words/line.ts';
@@ -80,9 +81,11 @@ export async function runPlainExam(
   say(text.exam.grading);
   const grades = await gradeAll(sitting);
   const store = new ProgressStore(files, progressDirectory(context.environment));
-  store.record(attemptsOfExam(sitting, grades, new Date().toISOString()));
+  const endedAt = new Date().toISOString();
+  store.record(attemptsOfExam(sitting, grades, endedAt));
   const skills = loadSkills(files);
   const result = resultOf(sitting, grades, language, skills);
+  store.addScore(examScoreOf(result, endedAt));
   if (isJson) context.stdout.write(`${JSON.stringify(result, undefined, 2)}\n`);
   else say(...reportLines(result, skills, look));
   for (const line of closeProgress(store, language)) context.stderr.write(`${line}\n`);
@@ -142,16 +145,17 @@ async function workOn(
     look: { text },
     say,
   } = output;
-  const { commands, continued, isPractice, rules, size } = text.exam;
-  const introduction = sitting.interruptions > 0 ? continued : rules;
-  say(`${size(sitting.certificate, sitting.tasks.length, sitting.minutes)}. ${isPractice}`, introduction, '', commands);
+  const { commands, continued, isPractice, onlyTasks, size } = text.exam;
+  const introduction = sitting.interruptions > 0 ? continued : describeRules(sitting.certificate, text.exam);
+  if (sitting.domain !== undefined && sitting.plannedTasks !== undefined) say(onlyTasks(sitting.tasks.length));
+  say(`${size(examNameOf(sitting), sitting.tasks.length, sitting.minutes)}. ${isPractice}`, introduction, '', commands);
   const editor = defaultEditor(context.environment);
   if (process.stdin.isTTY) say(editor === undefined ? text.exam.noEditor : text.exam.editor(editor));
   const { isOver, open, take } = createHost(sitting, output);
   const host = adapt({
     take,
     leftMs: sitting.leftMs,
-    shared: sitting.shared,
+    settingsOf: (world) => sitting.tasks.find(({ cluster }) => cluster?.prepared.world === world)?.settings,
     // A script's shell keeps the language of its environment.
     language: process.stdin.isTTY ? () => output.language : undefined,
     output: process.stdout,

@@ -9,8 +9,8 @@ export interface Domain {
   readonly weight: number;
   /** Word that a lesson uses for a competence (`CKA/ingress`) → what the curriculum asks for. */
   readonly competences: Readonly<Record<string, string>>;
-  /** Words for the whole domain, which lesson packs may use instead. */
-  readonly words: readonly string[];
+  /** Words for the whole domain, which lesson packs may use instead. The first is its name in `exam --domain`. */
+  readonly words: readonly [string, ...string[]];
 }
 
 export const curricula: Readonly<Record<Certificate, readonly Domain[]>> = {
@@ -250,6 +250,12 @@ export const curricula: Readonly<Record<Certificate, readonly Domain[]>> = {
     },
   ],
 };
+
+/** @param word  one of the domain's words, or its whole name */
+export function domainNamed(word: string, certificate: Certificate): Domain | undefined {
+  const wanted = word.toLowerCase();
+  return curricula[certificate].find(({ name, words }) => words.includes(wanted) || name.toLowerCase() === wanted);
+}
 
 /** @returns how many competences of a certificate these lessons practise */
 export function coverage(

@@ -14,17 +14,22 @@ export interface ChosenTask {
   readonly weight: number;
 }
 
-/** Chooses `count` different tasks in random order; the same seed always gives the same exam. */
+/**
+ * Chooses up to `count` different tasks in random order; the same seed always gives the same exam.
+ * @param onlyDomain  the first word of the domain of a drill
+ */
 export function composeExam(
   templates: readonly TaskTemplate[],
   certificate: Certificate,
   count: number,
   seed: number,
+  onlyDomain?: string,
 ): ChosenTask[] {
   const random = randomStream(seed, 'exam');
   const shuffled = shuffle(templates, random);
   const groups = curricula[certificate].map((domain, index) => {
-    const own = shuffled.filter(({ certs }) => domainOf(certs, certificate)?.order === index);
+    const isAsked = onlyDomain === undefined || onlyDomain === domain.words[0];
+    const own = shuffled.filter(({ certs }) => isAsked && domainOf(certs, certificate)?.order === index);
     return { domain, templates: interleaved(own, certificate), size: 0 };
   });
   // Each task goes to the domain that is furthest below its weight and still has tasks.

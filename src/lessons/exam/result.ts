@@ -63,6 +63,8 @@ export interface CostlySkill {
 
 export interface ExamResult {
   readonly certificate: string;
+  /** Only for a drill, which is no whole exam: its domain, as `--domain` takes it. */
+  readonly domain?: string;
   readonly seed: number;
   readonly minutes: number;
   /** How often the clock was stopped; absent if it never was. */
@@ -136,6 +138,7 @@ export function resultOf(
     .sort((a, b) => b.lost - a.lost);
   return {
     certificate,
+    ...(sitting.domain !== undefined && { domain: sitting.domain }),
     seed,
     minutes,
     ...(interruptions > 0 && { interruptions }),

@@ -25,8 +25,6 @@ export interface ReviewRequest {
   readonly sat: SittingTask;
   /** A task that was never begun opens as it starts. */
   readonly isBegun: boolean;
-  /** The script that restores the learner's aliases and variables. */
-  readonly shellSettings: string | undefined;
   /** For each goal of the task, in order, whether it held at grading. */
   readonly wereMet: readonly boolean[];
   /** `text` is all that the task tells except its goals, Markdown. */
@@ -56,7 +54,7 @@ export function reviewOf(
   const enterNow = (world: World, history: readonly string[] = []) =>
     enter(world, {
       ...shellOptions,
-      shared: new SharedSettings(request.shellSettings),
+      shared: new SharedSettings(sat.settings.script()),
       replacements: [whyWithGoals(lesson)],
       earlier: { history, inputsBefore: world.inputCount },
     });

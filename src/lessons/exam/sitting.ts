@@ -38,6 +38,8 @@ export interface SittingTask extends ChosenTask {
   /** The learner wants to come back to this task. */
   isFlagged: boolean;
   isBegun: boolean;
+  /** The aliases, variables and functions of its shell. */
+  readonly settings: SharedSettings;
   /** Set once its cluster is open. */
   cluster?: TaskCluster;
   /** Starts its cluster on the first call, or opens it as it was left. */
@@ -49,6 +51,9 @@ export interface SittingTask extends ChosenTask {
 /** A sitting as plain data, without its tasks' content and clusters. */
 export interface SittingState {
   readonly certificate: ExamPlan['certificate'];
+  readonly domain?: ExamPlan['domain'];
+  /** The number of tasks that the learner asked for, if there are fewer. */
+  readonly plannedTasks?: number | undefined;
   readonly seed: number;
   readonly minutes: number;
   readonly leftMs: number;
@@ -56,9 +61,14 @@ export interface SittingState {
   readonly interruptions: number;
   /** The task that the learner works on, from 0. */
   openIndex: number;
-  /** The script that restores the learner's aliases, variables, functions and `.vimrc`. */
+  /** Only in a sitting that an earlier release began, whose tasks all share these settings. */
   readonly shellSettings?: string | undefined;
-  readonly tasks: readonly Pick<SittingTask, 'isBegun' | 'isFlagged'>[];
+  readonly tasks: readonly TaskState[];
+}
+
+interface TaskState extends Pick<SittingTask, 'isBegun' | 'isFlagged'> {
+  /** The script that restores the aliases, variables and functions of its shell. */
+  readonly shellSettings?: string | undefined;
 }
 
 interface LeftSitting {
@@ -69,7 +79,8 @@ interface LeftSitting {
 }
 
 export interface Sitting extends Omit<SittingState, 'leftMs' | 'shellSettings'> {
-  readonly shared: SharedSettings;
+  /** Set if all tasks have the same `settings`. */
+  readonly shared: SharedSettings | undefined;
   readonly tasks: readonly SittingTask[];
   readonly heads: ExamLibrary['heads'];
   /** Real time that is left; 0 when it is up. */
@@ -83,10 +94,20 @@ export function beginSitting(
   nowMs: () => number,
   shellOptions: ShellOptions = {},
 ): Sitting {
-  const { certificate, seed = nowMs() % 1_000_000 } = plan;
-  const minutes = minutesOf(plan);
-  const state = { certificate, seed, minutes, leftMs: minutes * 60_000, interruptions: 0, openIndex: 0, tasks: [] };
-  const tasks = composeExam(library.templates, certificate, plan.tasks, seed);
+  const { certificate, domain, seed = nowMs() % 1_000_000 } = plan;
+  const tasks = composeExam(library.templates, certificate, plan.tasks, seed, domain);
+  const minutes = minutesOf({ ...plan, tasks: tasks.length });
+  const state: SittingState = {
+    certificate,
+    domain,
+    plannedTasks: tasks.length < plan.tasks ? plan.tasks : undefined,
+    seed,
+    minutes,
+    leftMs: minutes * 60_000,
+    interruptions: 0,
+    openIndex: 0,
+    tasks: [],
+  };
   return continueSitting(library, { state, tasks, openCluster: async () => undefined }, nowMs, shellOptions);
 }
 
@@ -98,17 +119,18 @@ export function continueSitting(
   shellOptions: ShellOptions,
 ): Sitting {
   const endsAtMs = nowMs() + state.leftMs;
-  const shared = new SharedSettings(state.shellSettings);
-  const options = { ...shellOptions, shared };
+  const shared = state.shellSettings === undefined ? undefined : new SharedSettings(state.shellSettings);
   return {
     ...state,
     shared,
-    tasks: tasks.map((chosen, index) =>
-      sittingTask(chosen, state.tasks[index], async () => {
+    tasks: tasks.map((chosen, index) => {
+      const settings = shared ?? new SharedSettings(state.tasks[index]?.shellSettings);
+      const options = { ...shellOptions, shared: settings };
+      return sittingTask(chosen, state.tasks[index], settings, async () => {
         const left = await openCluster(index);
         return left ? enterLeft(left, options) : startCluster(chosen, options, files);
-      }),
-    ),
+      });
+    }),
     heads,
     leftMs: () => Math.max(0, endsAtMs - nowMs()),
   };
@@ -116,12 +138,14 @@ export function continueSitting(
 
 function sittingTask(
   chosen: ChosenTask,
-  marks: SittingState['tasks'][number] | undefined,
+  marks: TaskState | undefined,
+  settings: SharedSettings,
   openCluster: () => Promise<TaskCluster>,
 ): SittingTask {
   let opening: Promise<TaskCluster> | undefined;
   const sat: SittingTask = {
     ...chosen,
+    settings,
     isFlagged: marks?.isFlagged === true,
     isBegun: marks?.isBegun === true,
     async open() {

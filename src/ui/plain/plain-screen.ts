@@ -135,13 +135,20 @@ function websiteStatements(model: ViewModel): Statement[] {
 
 /** @returns the map of skills in sentences: the route, and then the weakest first */
 export function skillLines(model: ViewModel): string[] {
-  const { areas, exams, progress, weakest } = skillsViewOf(skillMapOn(model), model.state.language);
+  const { areas, exams, progress, scores, weakest } = skillsViewOf(skillMapOn(model), model.state.language);
   return [
     sentence(progress.replace(' · ', ', ')),
     ...weakest.skills.map(
       ({ next, remark, title }) => `${title}, ${remark}. ${weakest.title}: ${sentence(next.label)}`,
     ),
     ...exams.map(({ name, remark }) => `${name}: ${remark}.`),
+    ...scores.flatMap(({ domains, summary, title }) => [
+      sentence(summary.replaceAll(' · ', ', ')),
+      sentence(title),
+      ...domains
+        .filter((domain) => domain.scores.length > 0)
+        .map((domain) => `${domain.name}: ${domain.scores.map(({ percent }) => `${percent} %`).join(', ')}.`),
+    ]),
     ...areas.map(
       ({ name, skills }) => `${name}: ${skills.map(({ stateName, title }) => `${title}, ${stateName}`).join('; ')}.`,
     ),

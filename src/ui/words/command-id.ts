@@ -19,7 +19,17 @@ export type CommandId =
   | ('try' | 'stopTry' | 'look' | 'endLook' | 'output' | 'compareWithSolution' | 'useSolution')
   | ('skills' | 'skillsBack' | 'skillSelect' | 'skillNext' | 'skillPractice' | 'skillArea')
   | ('faults' | 'sandboxMenu' | 'saveAs' | 'menuChoose' | 'menuBack')
-  | ('exam' | 'examOther' | 'examLonger' | 'examShorter' | 'examBegin' | 'examLast' | 'examNext' | 'examPrevious')
+  | (
+      | 'exam'
+      | 'examOther'
+      | 'examDomain'
+      | 'examLonger'
+      | 'examShorter'
+      | 'examBegin'
+      | 'examLast'
+      | 'examNext'
+      | 'examPrevious'
+    )
   | ('examFlag' | 'examEnd' | 'examReview' | 'endReview' | 'examRepeat' | 'examClose' | 'examPrepare' | 'examRestore')
   | ('examOpenTask' | 'examGrade' | 'examDiscard')
   | ('beatForward' | 'beatBack' | 'stopCommand' | 'checkpoint' | 'previousPart' | 'parts' | 'markPart' | 'goToPart')

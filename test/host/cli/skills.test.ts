@@ -15,10 +15,14 @@ const skills = readSkills(onNode.files, lessons, []);
 const assets: Record<string, string> = { ...lessonAssets(lessons), [SKILLS_ASSET]: JSON.stringify(skills) };
 const solved = { step: 0, done: true, unaided: [1], finishedAt: '2026-03-01T10:00:00.000Z' };
 
-async function print(words: readonly string[], more: Record<string, string> = {}): Promise<string> {
+async function print(
+  words: readonly string[],
+  more: Record<string, string> = {},
+  exams: object[] = [],
+): Promise<string> {
   const home = mkdtempSync(join(tmpdir(), 'k8sd-'));
   mkdirSync(join(home, 'k8s-descompuesto'));
-  const progress = { version: 1, lessons: { 'first-look': solved } };
+  const progress = { version: 1, lessons: { 'first-look': solved }, exams };
   writeFileSync(join(home, 'k8s-descompuesto', 'progress.json'), JSON.stringify(progress));
   let out = '';
   const write = (text: string) => {
@@ -61,4 +65,12 @@ test('skills --json has a due date for a skill that was met, and none for a new 
     exercises: skills[0]?.exercises.map(({ id }) => id),
   });
   expect(rows.at(-1)).toMatchObject({ state: 'new', due: null });
+});
+
+test('skills shows the last exam, and the scores by domain', async () => {
+  const domains = [{ name: 'Storage', percent: 50 }];
+  const exam = { at: '2026-03-02T10:00:00.000Z', certificate: 'CKA', seed: 1, tasks: 16, minutes: 120, needed: 66 };
+  expect(await print([], {}, [{ ...exam, percent: 81, domains }])).toMatch(
+    /CKA, 16 tasks · 81 % · passed\n[\s\S]*Storage +50 %\n +Troubleshooting +-\n/,
+  );
 });

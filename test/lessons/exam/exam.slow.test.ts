@@ -4,7 +4,7 @@ import { curricula, domainOf } from '../../../src/lessons/exam/certificates.ts';
 import { composeExam } from '../../../src/lessons/exam/composition.ts';
 import { grade, unmetGoals } from '../../../src/lessons/exam/grade.ts';
 import { EXAM_FOLDER, loadTasks, openExamLibrary } from '../../../src/lessons/exam/library.ts';
-import { EXAMS, MAX_TASKS, USUAL_TASKS } from '../../../src/lessons/exam/plan.ts';
+import { DRILL_TASKS, EXAMS, MAX_TASKS, USUAL_TASKS } from '../../../src/lessons/exam/plan.ts';
 import { resultOf } from '../../../src/lessons/exam/result.ts';
 import { beginSitting } from '../../../src/lessons/exam/sitting.ts';
 import { readExamTask, templateOfLesson } from '../../../src/lessons/exam/task.ts';
@@ -218,7 +218,7 @@ test('a lesson is graded by its goals, after the last change took effect', VARIA
   expect(await grade(world, lesson, atStart)).toMatchObject({ credit: 0, isShortCut: true });
 });
 
-test('the tasks share aliases, variables and functions, and etcdctl needs its certificates', async () => {
+test('shells with the same settings share aliases, variables and functions, and etcdctl needs its certificates', async () => {
   const task = loadTasks(nodeFiles, [], ['exam-etcd-backup'])[0]!.draw(1);
   const options = { shared: new SharedSettings() };
   const { shell, world } = enter((await setUp(task, undefined)).world, options);
@@ -227,4 +227,13 @@ test('the tasks share aliases, variables and functions, and etcdctl needs its ce
   expect(await say(next, 'e $do $(f) $PWD; unset do')).toBe('-o yaml f /root');
   expect(await say(shell, 'e $do $PWD')).toBe('/tmp');
   expect(await say(shell, 'ssh cp-1 etcdctl member list')).toContain('context deadline exceeded');
+});
+
+test('each domain has enough tasks for a drill, which has no others', () => {
+  for (const certificate of ['CKA', 'CKAD'] as const)
+    for (const { name, words } of curricula[certificate]) {
+      const chosen = composeExam(templates, certificate, DRILL_TASKS, 1, words[0]);
+      expect(chosen.map(({ domain }) => domain.name)).toEqual(Array(DRILL_TASKS).fill(name));
+      expect(chosen.reduce((sum, { weight }) => sum + weight, 0)).toBe(100);
+    }
 });

@@ -127,12 +127,7 @@ async function reviewAfter(line: string | undefined, task: ExamTask, wereMet: bo
   const words = () => ({ title: '', subject: '', text: '' });
   return {
     sat: sat!,
-    ...reviewOf(
-      { sat: sat!, isBegun: sat!.isBegun, shellSettings: undefined, wereMet, words },
-      undefined,
-      nodeFiles,
-      {},
-    ),
+    ...reviewOf({ sat: sat!, isBegun: sat!.isBegun, wereMet, words }, undefined, nodeFiles, {}),
   };
 }
 

@@ -137,7 +137,8 @@ export const learnCommands: readonly ListedCommand[] = [
     about: `practise for the CKA or CKAD exam on Kubernetes ${MODELLED_RELEASE}, against the clock: full screen in a terminal, where the same command continues an unfinished exam; otherwise plain lines`,
     operands: '[cka | ckad]',
     flags: [
-      { name: 'tasks', value: 'N', about: 'number of tasks (default 16)' },
+      { name: 'domain', value: 'DOMAIN', about: 'drill only this domain; a drill does not count as an exam' },
+      { name: 'tasks', value: 'N', about: 'number of tasks (default 16, or 5 with --domain)' },
       { name: 'minutes', value: 'N', about: 'time limit (default 7.5 minutes per task)' },
       { name: 'seed', value: 'N', about: 'random seed: the same number gives the same exam' },
       { ...json, about: 'print the result as one JSON document; everything else goes to stderr' },
@@ -146,6 +147,7 @@ export const learnCommands: readonly ListedCommand[] = [
       examplesFlag,
       ...screen.filter(({ name }) => name !== 'large'),
     ],
+    more: { title: 'Domains', rows: async () => (await import('../exam-domains.ts')).domainRows() },
     operandLimit: 1,
     example: 'k8s-descompuesto exam cka --tasks 4',
     runsUntilStopped: true,
@@ -194,7 +196,8 @@ export const learnCommands: readonly ListedCommand[] = [
   {
     name: 'skills',
     group: 'learn',
-    about: 'show which skills are solid, which are weak, and what to do next',
+    about: 'show which skills are solid, which are weak, your exam scores by domain, and what to do next',
+    summary: 'show your skills, your exam scores and what to do next',
     operands: '',
     flags: [json, language],
     operandLimit: 0,

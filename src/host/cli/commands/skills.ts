@@ -2,7 +2,7 @@
 
 import { openLessons } from '../../../lessons/format/load/open-lessons.ts';
 import { loadSkills } from '../../../lessons/skills/load-skills.ts';
-import { examBar, legendOf, signOf } from '../../../ui/ink/parts/skills/skill-signs.ts';
+import { examBar, legendOf, scoreLines, signOf } from '../../../ui/ink/parts/skills/skill-signs.ts';
 import { asciiLine, createTheme, decideAscii, decideColour, type Theme } from '../../../ui/ink/theme.ts';
 import type { Text } from '../../../ui/tutor/app/text/text.ts';
 import { textFor } from '../../../ui/tutor/app/text/text.ts';
@@ -68,7 +68,11 @@ function mapLines(map: SkillMap, text: Text, theme: Theme): string[] {
     theme.paint('bold', view.progress),
     ...areas,
     `${' '.repeat(NAME_CELLS)}${theme.paint('dim', `(${legendOf(view)})`)}`,
-    `${' '.repeat(NAME_CELLS)}${view.exams.map((exam) => examBar(exam, 27, theme)).join('   ')}`,
+    `${theme.paint('bold', toWidth(words.solidByExam, NAME_CELLS))}${view.exams.map((exam) => examBar(exam, 27, theme)).join('   ')}`,
+    ...view.scores.flatMap((each) => [
+      theme.paint('bold', each.title),
+      ...scoreLines(each, WIDTH - 2, theme).map((line) => `  ${line}`),
+    ]),
     ...(weakest.length > 0 ? [`${heading}${theme.paint('dim', 'k8s-descompuesto …')}`, ...weakest] : [words.allSolid]),
   ];
 }

@@ -1,4 +1,4 @@
-/** The variables, aliases, functions and `.vimrc` that a candidate sets once for all tasks of an exam. */
+/** The variables, aliases, functions and `.vimrc` of a shell, which outlive it: the next shell that gets this object has them too. */
 
 import type { MachineShell } from '../context/machine-shell.ts';
 import { quote } from '../text/bash-text.ts';

@@ -52,7 +52,7 @@ export interface ShellOptions {
   readonly language?: (() => Language) | undefined;
   /** Take the place of the commands of the same names, on every machine. */
   readonly replacements?: readonly ShellCommand[] | undefined;
-  /** Shells with the same object here share the settings of their outermost level, as those of an exam's tasks do. */
+  /** Shells with the same object here share the settings of their outermost level. */
   readonly shared?: SharedSettings | undefined;
   /** Continues an earlier session in the same world: its command history, and the number of inputs before it. */
   readonly earlier?: { readonly history: readonly string[]; readonly inputsBefore: number } | undefined;

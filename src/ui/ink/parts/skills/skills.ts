@@ -2,13 +2,13 @@
 
 import type { Action } from '../../../tutor/app/views/action.ts';
 import { skillMapOn } from '../../../tutor/modes/home/skills/skill-map.ts';
-import { type SkillsView, type SkillView, skillsViewOf } from '../../../tutor/modes/home/skills/view.ts';
+import { type SkillsView, type SkillView, skillsViewOf, type Tally } from '../../../tutor/modes/home/skills/view.ts';
 import { cells, ends, firstAround, neutralise, toWidth } from '../../../words/line.ts';
 import { inside, type PaneView, plainPane } from '../../pane.ts';
 import { button, joined, type Row, rowsFrom } from '../../rows.ts';
 import type { TerminalModel } from '../../terminal-model.ts';
 import { standingSign } from '../list-rows.ts';
-import { examBar, legendOf, signOf } from './skill-signs.ts';
+import { examBar, legendOf, scoreLines, signOf } from './skill-signs.ts';
 
 /** A smaller terminal gets one list that scrolls. */
 const fullFrom = { width: 80, height: 24 };
@@ -26,7 +26,9 @@ export function skillRows(model: TerminalModel): Row[] {
     width >= fullFrom.width && height >= fullFrom.height
       ? [weakPane(view, model), areasPane(view, selected, model)]
       : [listPane(view, height - 2 - (height >= 14 ? leastDetail : 0), model)];
-  const free = height - 2 - panes.reduce((sum, pane) => sum + pane.height, 0);
+  const freeRows = () => height - 2 - panes.reduce((sum, pane) => sum + pane.height, 0);
+  for (const pane of scorePanes(view, model)) if (freeRows() - pane.height >= leastDetail) panes.push(pane);
+  const free = freeRows();
   if (free > 0) panes.push(detailPane(selected, view, free, model));
   return panes.flatMap(({ rows, ...pane }) =>
     plainPane({ ...pane, width, lines: rows.map(({ text }) => text) }, model.theme).map((text, at) => ({
@@ -74,7 +76,7 @@ function areasPane(view: SkillsView, selected: SkillView | undefined, model: Ter
   const space = state.height > fullFrom.height ? [''] : [];
   const left = [
     ...areas,
-    ...rowsFrom([...space, ...view.exams.map((exam) => `  ${examBar(exam, leftWidth - 2, theme)}`)]),
+    ...rowsFrom([...space, ...view.exams.map((exam) => `  ${examRow(exam, view, leftWidth - 2, model)}`)]),
   ];
   const right = (open?.skills ?? []).map((skill) =>
     skillRow(skill, rightWidth, model, (line, paint) =>
@@ -88,8 +90,22 @@ function areasPane(view: SkillsView, selected: SkillView | undefined, model: Ter
   return { title: view.areasTitle, remark: legendOf(view), height: 2 + rows.length, isFocused, rows };
 }
 
+/** The solid skills of an exam, and its last score. */
+function examRow(exam: Tally, { scores }: SkillsView, width: number, { theme }: TerminalModel): string {
+  const percent = scores.find(({ certificate }) => certificate === exam.name)?.lastPercent;
+  const score = percent === undefined ? '' : ` · ${Math.round(percent)} %`;
+  return examBar(exam, width - cells(score), theme) + score;
+}
+
+function scorePanes({ scores }: SkillsView, { state, theme }: TerminalModel): RowPane[] {
+  return scores.map((each) => {
+    const rows = rowsFrom(scoreLines(each, inside(state.width, 0).width, theme));
+    return { title: each.title, height: 2 + rows.length, rows };
+  });
+}
+
 function listPane(
-  { areas, exams, progress, title, weakest }: SkillsView,
+  { areas, exams, progress, scores, title, weakest }: SkillsView,
   height: number,
   model: TerminalModel,
 ): RowPane {
@@ -102,6 +118,7 @@ function listPane(
   const all = [
     toWidth(neutralise(progress), room.width),
     ...exams.map((exam) => examBar(exam, Math.min(40, room.width), theme)),
+    ...scores.flatMap((each) => scoreLines(each, room.width, theme)),
     ...lines,
   ];
   const marked = all.findIndex((line) => typeof line !== 'string' && line.row === state.skills.row);

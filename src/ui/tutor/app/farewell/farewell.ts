@@ -1,5 +1,6 @@
 /** The lines that stay in the terminal after the tutor: what was done, what comes next, and how to come back. */
 
+import { examNameOf } from '../../../../lessons/exam/plan.ts';
 import { savedNameOf } from '../../../../lessons/format/lesson/saved-name.ts';
 import { planOfId } from '../../../../lessons/incidents/plan.ts';
 import { attemptsIn, isMiss, keyOf } from '../../../../lessons/skills/attempt.ts';
@@ -68,7 +69,7 @@ function doneIn({ after, before, language, lessons, ownIds }: Sitting): string {
 }
 
 function examIn({ exam, language }: Sitting): string {
-  return exam ? `${exam.certificate}, ${textFor(language).exam.left(Math.ceil(exam.leftMs / 60_000))}` : '';
+  return exam ? `${examNameOf(exam)}, ${textFor(language).exam.left(Math.ceil(exam.leftMs / 60_000))}` : '';
 }
 
 function incidentIn({ after, language }: Sitting): string {

@@ -175,7 +175,8 @@ export const keymap: readonly Binding[] = [
 
   bind('enter', '⏎', 'examBegin', ['examStart'], 1),
   bind('C left right', 'C', 'examOther', ['examStart'], 2),
-  bind('+ =', '+', 'examLonger', ['examStart'], 3),
+  bind('tab', 'Tab', 'examDomain', ['examStart'], 3),
+  bind('+ =', '+', 'examLonger', ['examStart'], 4),
   bind('-', '-', 'examShorter', ['examStart'], 4),
   bind('r', 'r', 'examLast', ['examStart']),
   bind('D', 'D', ['discard', 'examReplace'], ['examStart']),

@@ -1,6 +1,7 @@
 /** Commands of the practice exam, and the effects that its statechart asks for. */
 
-import { EXAMS, type ExamPlan, MAX_TASKS } from '../../../../lessons/exam/plan.ts';
+import { curricula } from '../../../../lessons/exam/certificates.ts';
+import { EXAMS, type ExamPlan, MAX_TASKS, usualTasksOf } from '../../../../lessons/exam/plan.ts';
 import { shownAs } from '../../core/tutor-words.ts';
 import type { ExamStore } from '../../saving/exam/exam-store.ts';
 import { isGraded, planToContinue } from '../../saving/exam/sitting-file.ts';
@@ -16,6 +17,15 @@ export function examCommands(tutor: ExamChannel, open: OpenExam, exams: ExamStor
   const exam = () => tutor.state.exam;
   const replan = (change: Partial<ExamPlan>) =>
     tutor.send({ type: 'exam.planned', plan: { ...exam().plan, ...change } });
+  /** A number of tasks that the learner has not changed follows the kind of exam. */
+  const choose = (certificate: ExamPlan['certificate'], domain?: string) => {
+    const { plan } = exam();
+    replan({
+      certificate,
+      domain,
+      tasks: plan.tasks === usualTasksOf(plan.domain) ? usualTasksOf(domain) : plan.tasks,
+    });
+  };
   const unfinished = () => {
     const last = exams?.refresh();
     return last && !isGraded(last) ? last : undefined;
@@ -26,10 +36,17 @@ export function examCommands(tutor: ExamChannel, open: OpenExam, exams: ExamStor
       const last = unfinished();
       if (last && (certificate ?? last.certificate) === last.certificate)
         tutor.send({ type: 'exam.planned', plan: planToContinue(last) });
-      else if (certificate) replan({ certificate });
+      else if (certificate)
+        choose(certificate, certificate === exam().plan.certificate ? exam().plan.domain : undefined);
       open.show(certificate !== undefined);
     },
-    examOther: () => replan({ certificate: EXAMS.find((name) => name !== exam().plan.certificate) ?? 'CKA' }),
+    examOther: () => choose(EXAMS.find((name) => name !== exam().plan.certificate) ?? 'CKA'),
+    /** @param word  of a domain, or `all`. A key gives none, and chooses the next domain */
+    examDomain(_how: string, word: string) {
+      const { certificate, domain = '' } = exam().plan;
+      const domains = curricula[certificate].map(({ words: [first] }) => first);
+      choose(certificate, word ? domains.find((each) => each === word) : domains[domains.indexOf(domain) + 1]);
+    },
     examLonger: () => replan({ tasks: Math.min(MAX_TASKS, exam().plan.tasks + 1) }),
     examShorter: () => replan({ tasks: Math.max(1, exam().plan.tasks - 1) }),
     /** An unfinished exam continues, whatever the plan says. Only `discard` replaces it. */
@@ -52,8 +69,7 @@ export function examCommands(tutor: ExamChannel, open: OpenExam, exams: ExamStor
       if (isLoading) return;
       if (!graded || !sat) return tutor.say(words().chooseTask);
       const wereMet = graded.parts.map(({ isMet }) => isMet);
-      const shellSettings = open.run?.saver.sitting.shared.script();
-      const request = { sat, isBegun: graded.isBegun, shellSettings, wereMet, words: reviewTexts(sat, graded.task) };
+      const request = { sat, isBegun: graded.isBegun, wereMet, words: reviewTexts(sat, graded.task) };
       const { page } = exam();
       const isWanted = () => tutor.model().screen === 'examResult' && exam().page === page;
       void tutor.load(workspaces.loadReview(request, isWanted), words().preparing);

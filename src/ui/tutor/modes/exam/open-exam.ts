@@ -94,6 +94,8 @@ export class OpenExam {
     if (run && run.tasks.length > 0) {
       this.#run = run;
       tutor.send({ type: 'exam.prepared', taskCount: run.tasks.length });
+      if (plan.domain !== undefined && run.tasks.length < plan.tasks)
+        tutor.say(this.#words.onlyTasks(run.tasks.length));
       return;
     }
     tutor.send({ type: 'exam.cancelled' });
@@ -106,7 +108,7 @@ export class OpenExam {
     if (!run) return tutor.send({ type: 'exam.cancelled' });
     this.#run = run;
     const { isHandedIn, sitting } = run.saver;
-    const plan = { certificate: sitting.certificate, tasks: sitting.tasks.length };
+    const plan = { certificate: sitting.certificate, domain: sitting.domain, tasks: sitting.tasks.length };
     const marks = sitting.tasks.map(({ isBegun, isFlagged }) => ({ isBegun, isFlagged }));
     tutor.send({ type: 'exam.restored', saved: { plan, marks, page: sitting.openIndex }, isHandedIn });
     if (!isHandedIn) tutor.say(this.#words.continued);
@@ -166,7 +168,7 @@ export class OpenExam {
     const laptop = () => laptopShell(async () => (await opening).shell());
     const before = this.#shell;
     this.#shell =
-      this.#shells.get(exam.page) ?? this.#workspaces.openShell(withExamCommand(laptop(), tutor, onCommand));
+      this.#shells.get(exam.page) ?? this.#workspaces.openShell(withExamCommand(laptop(), tutor, onCommand), []);
     this.#shells.set(exam.page, this.#shell);
     before?.leave(this.#shell);
     if (tutor.model().screen === 'examStart') tutor.send({ type: 'screen.opened', screen: 'exam' });

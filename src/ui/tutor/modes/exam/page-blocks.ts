@@ -49,6 +49,8 @@ export interface PlanBlock {
   /** The whole plan in one sentence. */
   readonly summary: string;
   readonly certificates: { readonly label: string; readonly name: string; readonly choices: readonly Offer[] };
+  /** All domains, and then each one alone. */
+  readonly domains: { readonly label: string; readonly choices: readonly Offer[] };
   readonly tasks: Quantity & { readonly fewer: Offer; readonly more: Offer };
   readonly time: Quantity;
   readonly begin: Offer;

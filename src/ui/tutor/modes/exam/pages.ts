@@ -1,9 +1,8 @@
 /** The pages of a practice exam: the plan before it, the score, and the debrief of each task. */
 
 import { curricula } from '../../../../lessons/exam/certificates.ts';
-import { EXAMS, type ExamPlan, minutesOf } from '../../../../lessons/exam/plan.ts';
+import { EXAMS, type ExamPlan, examNameOf, minutesOf } from '../../../../lessons/exam/plan.ts';
 import type { ExamResult, GradedTask, Score } from '../../../../lessons/exam/result.ts';
-import { dayOf } from '../../../../lessons/skills/memory.ts';
 import type { Skill } from '../../../../lessons/skills/skill.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { capitalized } from '../../../words/capitalized.ts';
@@ -31,7 +30,8 @@ import type {
   ScoreBlock,
   TaskPart,
 } from './page-blocks.ts';
-import { describeSitting } from './sentences.ts';
+import { describeScore, toneOf } from './scores.ts';
+import { describeRules, describeSitting } from './sentences.ts';
 import { type ExamWords, examWords } from './words.ts';
 
 export interface ExamResultView {
@@ -51,7 +51,6 @@ export interface ExamResultView {
 /** A longer list of skills would no longer say where to begin. */
 const costlySkillsShown = 6;
 const earlierScoresShown = 20;
-const DAY_MS = 86_400_000;
 
 export function examStartOf({ examEditor, savedExams, state }: ExamModel): ExamPage {
   const exam = examWords[state.language];
@@ -64,7 +63,11 @@ export function examStartOf({ examEditor, savedExams, state }: ExamModel): ExamP
       ...(last ? [lastExamBlock(last, exam)] : []),
       planBlock(state.exam.plan, last, state.language),
       ...earlierScoresOf(scores, exam),
-      { kind: 'rules', title: exam.howItWorks, text: `${exam.editor(examEditor?.())} ${exam.rules}` },
+      {
+        kind: 'rules',
+        title: exam.howItWorks,
+        text: `${describeRules(state.exam.plan.certificate, exam)} ${exam.editor(examEditor?.())}`,
+      },
     ],
   };
 }
@@ -74,7 +77,7 @@ export function examResultOf({ allLessons, exam, state }: ExamModel): ExamResult
   const words = examWords[language];
   const skills = exam?.skills ?? [];
   const { closeResult, grading, practiceFor, score, tasks } = words;
-  const title = practiceFor(state.exam.plan.certificate);
+  const title = practiceFor(examNameOf(state.exam.plan));
   const result = exam?.result(language);
   const current = result?.tasks[state.exam.page - 1];
   const progress = `${grading} ${exam?.gradedCount() ?? 0} / ${state.exam.marks.length}`;
@@ -102,7 +105,7 @@ export function scoreOf(
   howToRepeat = (task: GradedTask) => nameOf(task, examWords[language]),
 ): ExamPage {
   const exam = examWords[language];
-  const { certificate, competences, minutes, needed, seed, skills, tasks } = result;
+  const { certificate, competences, domain, minutes, needed, seed, skills, tasks } = result;
   const costliest = skills.slice(0, costlySkillsShown);
   const costly = costliest.map(
     ({ id, lost, name }): Advice => ({
@@ -111,11 +114,12 @@ export function scoreOf(
       line: `${literal(name)}: ${exam.pointsLost(lost)} (\`practice ${id}\`)`,
     }),
   );
-  const again = `k8s-descompuesto exam ${certificate.toLowerCase()} --tasks ${tasks.length} --minutes ${minutes} --seed ${seed}`;
+  const drill = domain === undefined ? '' : ` --domain ${domain}`;
+  const again = `k8s-descompuesto exam ${certificate.toLowerCase()}${drill} --tasks ${tasks.length} --minutes ${minutes} --seed ${seed}`;
   return {
     id: 'result',
     title: exam.score,
-    remark: exam.practiceFor(certificate),
+    remark: exam.practiceFor(examNameOf(result)),
     blocks: [
       scoreBlock(result, exam),
       { kind: 'advice', title: exam.bySkill, items: costly },
@@ -188,12 +192,9 @@ function docsOf(ids: readonly string[], allSkills: readonly Skill[], language: L
 /** @returns no block before the first score */
 export function earlierScoresOf(scores: readonly ExamScore[], exam: ExamWords): EarlierScoresBlock[] {
   const exams = scores.slice(0, earlierScoresShown).map((score) => {
-    const day = new Date(dayOf(score.at) * DAY_MS).toISOString().slice(0, 10);
-    const facts = [day, exam.shortSize(score.certificate, score.tasks), `${score.percent} %`];
-    const title = [...facts, ...(score.interruptions ? [exam.wasInterrupted] : [])].join(' · ');
     // Imported progress may come from a stranger.
     const domains = score.domains.map(({ name, percent }) => ({ name: neutraliseLine(name), percent }));
-    return scoreBars(neutraliseLine(title), domains, score.needed);
+    return scoreBars(describeScore(score, exam), domains, score.needed);
   });
   return exams.length === 0 ? [] : [{ kind: 'earlierScores', title: exam.earlierScores, exams }];
 }
@@ -217,11 +218,11 @@ function planBlock(plan: ExamPlan, last: SavedSitting | undefined, language: Lan
   const { begin, key, warn } = waysToBegin(last, exam);
   const { certificate, tasks } = plan;
   const choices = EXAMS.map((name) => ({ ...commandOffer('examOther', name), isPrimary: name === certificate }));
-  const bars = curricula[certificate].map(({ name, weight }) => ({ name, percent: weight, tone: 'working' }) as const);
   return {
     kind: 'examPlan',
-    summary: exam.size(certificate, tasks, minutesOf(plan)),
+    summary: exam.size(examNameOf(plan), tasks, minutesOf(plan)),
     certificates: { label: exam.certificate, name: exam.names[certificate], choices },
+    domains: { label: exam.domain, choices: domainChoices(plan, exam) },
     tasks: {
       label: exam.tasks,
       value: String(tasks),
@@ -231,19 +232,38 @@ function planBlock(plan: ExamPlan, last: SavedSitting | undefined, language: Lan
     time: { label: exam.time, value: formatCountdown(minutesOf(plan) * 60_000) },
     begin,
     warning: { forKey: warn(key), forButton: warn(inQuotes(begin.label, language)) },
-    weights: { title: exam.weights, bars, full: Math.max(...bars.map(({ percent }) => percent)) },
+    weights: weightsOf(plan, exam),
   };
 }
 
-function scoreBlock({ domains, interruptions, needed, percent }: ExamResult, exam: ExamWords): ScoreBlock {
+function domainChoices({ certificate, domain = 'all' }: ExamPlan, exam: ExamWords): Offer[] {
+  const choice = (label: string, argument: string): Offer => ({
+    label,
+    isPrimary: argument === domain,
+    action: { kind: 'command', command: 'examDomain', argument },
+  });
+  return [choice(exam.allDomains, 'all'), ...curricula[certificate].map(({ name, words }) => choice(name, words[0]))];
+}
+
+function weightsOf({ certificate, domain }: ExamPlan, exam: ExamWords): Bars {
+  const bars = curricula[certificate].map(({ name, weight, words }) => {
+    const percent = domain === undefined ? weight : domain === words[0] ? 100 : 0;
+    return { name, percent, tone: 'working' } as const;
+  });
+  const title = domain === undefined ? exam.weights : exam.oneDomain;
+  return { title, bars, full: Math.max(...bars.map(({ percent }) => percent)) };
+}
+
+function scoreBlock({ domain, domains, interruptions, needed, percent }: ExamResult, exam: ExamWords): ScoreBlock {
+  const isDrill = domain !== undefined;
   return {
     kind: 'score',
     percent,
     needed,
     tone: toneOf(percent, needed),
     mark: exam.passMark(needed),
-    distance: `${percent >= needed ? '✓' : '▲'} ${exam.distance(percent - needed)}`,
-    summary: exam.result(percent, needed),
+    distance: isDrill ? exam.isDrill : `${percent >= needed ? '✓' : '▲'} ${exam.distance(percent - needed)}`,
+    summary: (isDrill ? exam.drillResult : exam.result)(percent, needed),
     remark: interruptions ? `${exam.interrupted(interruptions)} ${exam.onlyPractice}` : exam.onlyPractice,
     domains: scoreBars(exam.byDomain, domains, needed),
   };
@@ -271,10 +291,6 @@ function gradedRow(task: GradedTask, isCurrent: boolean, exam: ExamWords): Grade
     points: exam.points(credit * weight, weight),
     lesson: lesson && lessonOffer(exam.lesson(lesson.title), lesson.id),
   };
-}
-
-function toneOf(percent: number, needed: number): 'good' | 'warning' {
-  return percent >= needed ? 'good' : 'warning';
 }
 
 function nameOf({ task, title }: GradedTask, exam: ExamWords): string {

@@ -1,5 +1,6 @@
 /** What the tutor says about an exam's task and about the saved sitting. */
 
+import { type ExamPlan, examNameOf } from '../../../../lessons/exam/plan.ts';
 import type { ReviewRequest } from '../../../../lessons/exam/review.ts';
 import type { Language } from '../../../../sim/lib/language.ts';
 import { literal } from '../../../words/markdown.ts';
@@ -9,6 +10,14 @@ import { saveWords } from '../../saving/save-words.ts';
 import { reviewWords } from '../lesson/words/review-words.ts';
 import type { ExamTaskView } from './exam-view.ts';
 import { type ExamWords, examWords } from './words.ts';
+
+const COMMON_SITES = ['kubernetes.io/docs', 'kubernetes.io/blog', 'helm.sh/docs'];
+/** The documentation that the real exams allow. */
+const ALLOWED_SITES = { CKA: [...COMMON_SITES, 'gateway-api.sigs.k8s.io'], CKAD: COMMON_SITES };
+
+export function describeRules(certificate: ExamPlan['certificate'], exam: ExamWords): string {
+  return `${exam.allowedDocs(ALLOWED_SITES[certificate])} ${exam.rules}`;
+}
 
 /** @returns all that a task tells, as Markdown: where to work, the situation and what to do, but not its title */
 export function taskMarkdown(
@@ -25,8 +34,9 @@ export function taskMarkdown(
 }
 
 /** @returns a sentence that names the last sitting, with its score or the time that is left */
-export function describeSitting({ certificate, leftMs, percent, tasks }: SavedSitting, exam: ExamWords): string {
-  const name = exam.shortSize(certificate, tasks.length);
+export function describeSitting(saved: SavedSitting, exam: ExamWords): string {
+  const { leftMs, percent, tasks } = saved;
+  const name = exam.shortSize(examNameOf(saved), tasks.length);
   return percent === undefined ? exam.unfinished(name, Math.ceil(leftMs / 60_000)) : exam.lastResult(name, percent);
 }
 

@@ -6,5 +6,6 @@ export const emptyOverview: SkillsOverview = {
   learner: { skills: [], attempts: [], done: [], placed: [], memories: new Map(), taught: new Map(), fresh: [] },
   standings: [],
   today: [],
+  scores: [],
   nowMs: 0,
 };

@@ -101,8 +101,8 @@ export class Workspaces {
   }
 
   /** Creates a prompt for a shell, at which the tutor's words work. */
-  openShell(shell: TutorShell): ShellPane {
-    return this.#parts.openPrompt(shell, this.#parts.shell()?.terminal.editor.history ?? this.#typedLines);
+  openShell(shell: TutorShell, history = this.#parts.shell()?.terminal.editor.history ?? this.#typedLines): ShellPane {
+    return this.#parts.openPrompt(shell, history);
   }
 
   /**

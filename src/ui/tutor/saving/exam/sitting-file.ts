@@ -20,7 +20,7 @@ import {
   texts,
 } from '../../../../shell/laptop/sessions/json-shape.ts';
 import type { OpenFailure } from '../../../../shell/laptop/sessions/session-text.ts';
-import { timestamp } from '../progress/exam-scores.ts';
+import { domainWord, timestamp } from '../progress/exam-scores.ts';
 import { progressPath } from '../progress/progress-file.ts';
 
 export const SITTING_VERSION = 1;
@@ -40,7 +40,7 @@ export interface SavedSitting extends SittingState {
 }
 
 /** A sitting without a result, for the first screen and the lists. */
-export interface UnfinishedExam extends Pick<SavedSitting, 'certificate' | 'leftMs'> {
+export interface UnfinishedExam extends Pick<SavedSitting, 'certificate' | 'domain' | 'leftMs'> {
   /** The learner has done nothing else since. */
   readonly isLatest: boolean;
 }
@@ -59,13 +59,15 @@ const shape = and<SavedSitting>(
     id: count,
     tasksHash: count,
     certificate: oneOf(...EXAMS),
+    domain: optional(domainWord),
+    plannedTasks: optional(between(1, MAX_TASKS)),
     seed: count,
     minutes: count,
     leftMs: count,
     interruptions: count,
     openIndex: count,
     shellSettings: optional(text),
-    tasks: listOf(fields({ isBegun: flag, isFlagged: flag, grade: optional(grade) })),
+    tasks: listOf(fields({ isBegun: flag, isFlagged: flag, shellSettings: optional(text), grade: optional(grade) })),
     endedAt: optional(timestamp),
     percent: optional(between(0, 100)),
   }),
@@ -98,7 +100,7 @@ export function readUnfinishedExam(files: Files, directory: string): UnfinishedE
   if (!saved || isGraded(saved)) return undefined;
   const changedAtMs = (path: string) => files.stat(path)?.changedAtMs ?? 0;
   const isLatest = changedAtMs(sittingPath(directory)) >= changedAtMs(progressPath(directory));
-  return { certificate: saved.certificate, leftMs: saved.leftMs, isLatest };
+  return { certificate: saved.certificate, domain: saved.domain, leftMs: saved.leftMs, isLatest };
 }
 
 export function isGraded({ percent }: SavedSitting): boolean {
@@ -107,12 +109,13 @@ export function isGraded({ percent }: SavedSitting): boolean {
 
 /** Whether the sitting is unfinished, and the plan asks for nothing else. */
 export function isContinuedBy(saved: SavedSitting, plan: ExamPlan): boolean {
-  const { certificate, minutes = saved.minutes, seed = saved.seed, tasks } = plan;
-  const isSameSize = tasks === saved.tasks.length && minutes === saved.minutes;
-  return !isGraded(saved) && certificate === saved.certificate && seed === saved.seed && isSameSize;
+  const { certificate, domain, minutes = saved.minutes, seed = saved.seed, tasks } = plan;
+  const isSameKind = certificate === saved.certificate && domain === saved.domain;
+  const isSameSize = (tasks === saved.tasks.length || tasks === saved.plannedTasks) && minutes === saved.minutes;
+  return !isGraded(saved) && isSameKind && seed === saved.seed && isSameSize;
 }
 
 /** @returns the shortest plan that continues it */
-export function planToContinue({ certificate, tasks }: SavedSitting): ExamPlan {
-  return { certificate, tasks: tasks.length };
+export function planToContinue({ certificate, domain, tasks }: SavedSitting): ExamPlan {
+  return { certificate, domain, tasks: tasks.length };
 }

@@ -84,7 +84,7 @@ function tasksTextOf(
 ): string | undefined {
   const stored = files.read(tasksPath) ?? '';
   if (hashText(stored) === saved.tasksHash) return stored;
-  const drawn = tasksToText(composeExam(templates, saved.certificate, saved.tasks.length, saved.seed));
+  const drawn = tasksToText(composeExam(templates, saved.certificate, saved.tasks.length, saved.seed, saved.domain));
   if (hashText(drawn) !== saved.tasksHash) return undefined;
   setAside(files, tasksPath, 'damaged');
   return drawn;
@@ -234,19 +234,27 @@ export class SittingSaver {
   }
 
   #saved(): SavedSitting {
-    const { certificate, interruptions, leftMs, minutes, openIndex, seed, shared, tasks } = this.sitting;
+    const { certificate, domain, interruptions, leftMs, minutes, openIndex, plannedTasks, seed, shared, tasks } =
+      this.sitting;
     return {
       version: SITTING_VERSION,
       id: this.#taskFiles.id,
       tasksHash: this.#tasks.hash,
       certificate,
+      domain,
+      plannedTasks,
       seed,
       minutes,
       leftMs: leftMs(),
       interruptions,
       openIndex,
-      shellSettings: shared.script(),
-      tasks: tasks.map(({ isBegun, isFlagged }, index) => ({ isBegun, isFlagged, grade: this.#result?.grades[index] })),
+      shellSettings: shared?.script(),
+      tasks: tasks.map(({ isBegun, isFlagged, settings }, index) => ({
+        isBegun,
+        isFlagged,
+        shellSettings: shared ? undefined : settings.script(),
+        grade: this.#result?.grades[index],
+      })),
       ...this.#end,
       percent: this.#result?.percent,
     };

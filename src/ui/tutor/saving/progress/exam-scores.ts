@@ -19,10 +19,12 @@ export interface ExamScore extends Omit<ExamResult, 'competences' | 'skills' | '
 }
 
 export const timestamp = satisfying((value) => typeof value === 'string' && !Number.isNaN(Date.parse(value)));
+export const domainWord = satisfying((value) => typeof value === 'string' && /^[a-z-]{1,40}$/.test(value));
 const percentage = between(0, 100);
 const shape = fields<ExamScore>({
   at: timestamp,
   certificate: text,
+  domain: optional(domainWord),
   seed: count,
   tasks: count,
   minutes: count,

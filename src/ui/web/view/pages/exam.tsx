@@ -8,7 +8,16 @@ import { useHost } from '../parts/host.ts';
 import { rich } from '../parts/text.tsx';
 import { Icon } from './icon.tsx';
 
-export function ExamPlan({ begin, certificates, summary, tasks, time, warning, weights }: BlockOf<'examPlan'>) {
+export function ExamPlan({
+  begin,
+  certificates,
+  domains,
+  summary,
+  tasks,
+  time,
+  warning,
+  weights,
+}: BlockOf<'examPlan'>) {
   const { act } = useHost();
   const stepper = ({ action, label }: Offer, sign: string) => (
     <button type="button" className="button" aria-label={label} onMouseDown={keepFocus} onClick={() => act(action)}>
@@ -35,6 +44,17 @@ export function ExamPlan({ begin, certificates, summary, tasks, time, warning, w
           ))}
         </div>
         <p className="remark">{certificates.name}</p>
+        <select
+          aria-label={domains.label}
+          value={domains.choices.findIndex(({ isPrimary }) => isPrimary)}
+          onChange={({ target }) => act(domains.choices[Number(target.value)]!.action)}
+        >
+          {domains.choices.map(({ label }, index) => (
+            <option key={label} value={index}>
+              {label}
+            </option>
+          ))}
+        </select>
         <dl>
           <dt>{tasks.label}</dt>
           <dd>

@@ -13,6 +13,9 @@ export function Skills({ areAreasOpen, view }: BlockOf<'skills'>) {
     <>
       <Totals {...view} />
       <Weakest {...view.weakest} />
+      {view.scores.map((scores) => (
+        <Scores key={scores.certificate} {...scores} />
+      ))}
       <Areas {...view} areOpen={areAreasOpen} />
     </>
   );
@@ -48,6 +51,30 @@ function Totals({ exams, legend }: SkillsView) {
           </p>
         ))}
       </div>
+    </section>
+  );
+}
+
+function Scores({ domains, summary, title }: SkillsView['scores'][number]) {
+  return (
+    <section className="domain-scores">
+      <h2>{title}</h2>
+      <p>{summary}</p>
+      <table>
+        <tbody>
+          {domains.map(({ name, scores }) => (
+            <tr key={name}>
+              <th scope="row">{name}</th>
+              {scores.map(({ percent, tone }, index) => (
+                <td key={index} data-tone={tone}>
+                  {percent} %
+                </td>
+              ))}
+              {scores.length === 0 && <td>–</td>}
+            </tr>
+          ))}
+        </tbody>
+      </table>
     </section>
   );
 }

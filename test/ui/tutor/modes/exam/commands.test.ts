@@ -26,6 +26,7 @@ test.each<Row>([
   ['exam', graded, ['show false']],
   ['examOther', {}, [planned({ certificate: 'CKAD' })]],
   ['examLonger', {}, [planned({ tasks: 6 })]],
+  ['examDomain', {}, [planned({ domain: 'architecture' })]],
   ['examShorter', {}, [planned({ tasks: 4 })]],
   ['examLonger', withTasks(MAX_TASKS), [planned({ tasks: MAX_TASKS })]],
   ['examShorter', withTasks(1), [planned({ tasks: 1 })]],

@@ -158,3 +158,16 @@ test.each([
   };
   expect(examResultOf(model as never)).toMatchObject(expected);
 });
+
+test('a perfect drill does not reach the pass mark, and its command has the domain', () => {
+  const { blocks, remark } = scoreOf(resultOf({ domain: 'design', percent: 100 }), 'en', []);
+  expect(remark).toBe('Practice for CKAD (design)');
+  expect(blocks[0]).toMatchObject({ distance: exam.isDrill, summary: exam.drillResult(100, 66) });
+  expect(blocks.at(-1)).toMatchObject({ text: expect.stringContaining('exam ckad --domain design --tasks 3') });
+});
+
+test('the first page names the documentation that its exam allows', () => {
+  expect(startWith().at(-1)).toMatchObject({
+    text: expect.stringContaining(': kubernetes.io/docs, kubernetes.io/blog, helm.sh/docs. '),
+  });
+});

@@ -41,13 +41,42 @@ test('after a kill a cluster opens as it was left, a damaged one starts again, a
   expect(tutor().saved.scores).toMatchObject([{ percent: 100, interruptions: 1 }]);
 });
 
-test('aliases, variables, functions and the .vimrc survive two kills, also in a task that is begun later', async () => {
+const settings = `alias say="echo 'a b'"; export do='-o $(x) "y"'; list=(1 2); up() { echo "$1" | tr a-z A-Z; }; echo 'set nu' > .vimrc`;
+const useSettings = '{ say; printenv do PWD; echo $list; up c; cat .vimrc; } 2> /dev/null';
+const withSettings = 'a b\n-o $(x) "y"\n/root\n1\nC\nset nu\n';
+
+test('aliases, variables, functions and the .vimrc stay in their task, also after two kills', async () => {
   const { tutor } = computer();
-  const settings = `alias say="echo 'a b'"; export do='-o $(x) "y"'; list=(1 2); up() { echo "$1" | tr a-z A-Z; }`;
-  await type(beginSaved(tutor(), library, plan), 0, `${settings}; echo 'set nu' > .vimrc; cd /tmp`);
+  const first = beginSaved(tutor(), library, plan);
+  await type(first, 0, `${settings}; cd /tmp`);
+  expect(await type(first, 1, useSettings)).toBe('/root\n\n');
   openSaved(tutor(), library);
-  const shown = await type(openSaved(tutor(), library)!, 1, 'say; printenv do PWD; echo $list; up c; cat .vimrc');
-  expect(shown).toBe('a b\n-o $(x) "y"\n/root\n1\nC\nset nu\n');
+  const third = openSaved(tutor(), library)!;
+  expect(await type(third, 0, useSettings)).toBe(withSettings);
+  expect(await type(third, 1, useSettings)).toBe('/root\n\n');
+});
+
+test('the tasks of a sitting that an earlier release began go on sharing them', async () => {
+  const { path, tutor } = computer();
+  beginSaved(tutor(), library, plan);
+  const tasks = Array(2).fill({ isBegun: false, isFlagged: false });
+  nodeFiles.save(path('sitting.json'), JSON.stringify({ ...tutor().refresh(), shellSettings: '', tasks }));
+  await type(openSaved(tutor(), library)!, 0, settings);
+  openSaved(tutor(), library);
+  expect(await type(openSaved(tutor(), library)!, 1, useSettings)).toBe(withSettings);
+});
+
+test('a drill with fewer tasks than planned gets less time, is continued by its own plan only, and keeps its domain', async () => {
+  const { tutor } = computer();
+  const drill = { ...plan, domain: 'architecture', tasks: 9 };
+  const templates = [...library.templates, templateOf(examTask('other', { certs: ['CKA/storage'] }))];
+  beginSaved(tutor(), { heads: [], templates }, drill);
+  const saved = tutor().refresh()!;
+  expect([saved.tasks.length, saved.minutes]).toEqual([2, 15]);
+  const plans = [drill, { ...drill, tasks: 2 }, { ...drill, tasks: 3 }, { ...drill, domain: 'storage' }, plan];
+  expect(plans.map((each) => isContinuedBy(saved, each))).toEqual([true, true, false, false, false]);
+  await openSaved(tutor(), withoutTasks)?.grade();
+  expect(tutor().saved.scores).toMatchObject([{ domain: 'architecture', tasks: 2 }]);
 });
 
 test('idle minutes count, and the time between two tutors does not', () => {

@@ -1,6 +1,7 @@
 /** The list behind "Practice": exercises, certifications and incidents. */
 
 import { CERTIFICATES } from '../../../../../lessons/exam/certificates.ts';
+import { examNameOf } from '../../../../../lessons/exam/plan.ts';
 import { LEVELS } from '../../../../../lessons/incidents/plan.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
 import { examWords } from '../../exam/words.ts';
@@ -47,7 +48,7 @@ export function unfinishedExamRow({ unfinishedExam }: Learner, language: Languag
   return {
     kind: 'choice',
     name: homeWords[language].goOn,
-    note: `${exam.practiceFor(certificate)}, ${exam.left(Math.ceil(leftMs / 60_000))}`,
+    note: `${exam.practiceFor(examNameOf(unfinishedExam))}, ${exam.left(Math.ceil(leftMs / 60_000))}`,
     about: exam.aboutUnfinished,
     leadsTo: { kind: 'exam', certificate },
   };

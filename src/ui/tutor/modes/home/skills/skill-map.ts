@@ -30,6 +30,7 @@ export interface SkillMap extends SolidCount {
   readonly weakest: readonly MappedSkill[];
   /** Counts the skills that each exam asks for. */
   readonly exams: readonly ({ readonly name: string } & SolidCount)[];
+  readonly scores: SkillsOverview['scores'];
   /** What can be selected, in order: the weakest, then all skills by area. */
   readonly rows: readonly MappedSkill[];
 }
@@ -39,7 +40,7 @@ export const SKILL_STATES: readonly SkillState[] = ['solid', 'learning', 'due', 
 const weakestCount = 3;
 
 export function skillMapOf(
-  { standings, today }: Pick<SkillsOverview, 'standings' | 'today'>,
+  { scores, standings, today }: Pick<SkillsOverview, 'scores' | 'standings' | 'today'>,
   allLessons: readonly LessonSummary[],
   language: Language,
 ): SkillMap {
@@ -64,7 +65,7 @@ export function skillMapOf(
   }));
   const rows = [...weakest, ...areas.flatMap(({ skills }) => skills)];
   const route = progress && { progress, skills: solidOn(progress, standings) };
-  return { ...countSolid(standings), route, areas, weakest, exams, rows };
+  return { ...countSolid(standings), route, areas, weakest, exams, scores, rows };
 }
 
 export function skillMapOn({ allLessons, overview, state }: HomeModel): SkillMap {

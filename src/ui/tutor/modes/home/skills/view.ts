@@ -4,6 +4,8 @@ import type { SkillState } from '../../../../../lessons/skills/learner.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
 import { type LessonOffer, lessonOffer } from '../../../../words/offer.ts';
 import type { SolidCount } from '../../course/route-progress.ts';
+import { type CertificateScores, scoresByDomain } from '../../exam/scores.ts';
+import { examWords } from '../../exam/words.ts';
 import { practiceOf } from '../../practice/ids.ts';
 import { type LessonCard, lessonCardOf } from './lesson-card.ts';
 import { firstRowOf, type MappedSkill, SKILL_STATES, type SkillMap } from './skill-map.ts';
@@ -17,6 +19,7 @@ export interface SkillsView {
   readonly progress: string;
   readonly legend: readonly { readonly state: SkillState; readonly label: string; readonly count: number }[];
   readonly exams: readonly Tally[];
+  readonly scores: readonly CertificateScores[];
   /** `none` replaces an empty list. */
   readonly weakest: { readonly title: string; readonly skills: readonly SkillView[]; readonly none: string };
   readonly areasTitle: string;
@@ -73,6 +76,7 @@ export function skillsViewOf(map: SkillMap, language: Language): SkillsView {
       count: all.filter((skill) => skill.state === state).length,
     })),
     exams: map.exams.map((exam) => tally(exam.name, exam)),
+    scores: scoresByDomain(map.scores, examWords[language]),
     weakest: { title: words.weakest, skills: viewsOf(map.weakest, 0), none: map.all > 0 ? words.allSolid : '' },
     areasTitle: words.byArea,
     areas: map.areas.map((group) => ({

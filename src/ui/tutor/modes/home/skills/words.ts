@@ -7,6 +7,7 @@ import { type Bilingual, counted } from '../../../../../sim/lib/language.ts';
 const english = {
   title: 'Skills',
   byArea: 'By area',
+  solidByExam: 'Solid skills',
   weakest: 'What to do next',
   allSolid: 'Every skill is solid. They come back when it is time to recall them.',
   areas: {
@@ -37,6 +38,7 @@ export type SkillsWords = typeof english;
 const spanish: SkillsWords = {
   title: 'Habilidades',
   byArea: 'Por área',
+  solidByExam: 'Firmes',
   weakest: 'Qué hacer ahora',
   allSolid: 'Todas tus habilidades están firmes. Volverán cuando toque recordarlas.',
   areas: {

@@ -24,7 +24,7 @@ const lessons = [
   solved('done'),
 ];
 const overviewOf = (standings: object[], today: string[] = []) =>
-  ({ standings, today: today.map((skill) => ({ skill })) }) as never;
+  ({ scores: [], standings, today: today.map((skill) => ({ skill })) }) as never;
 const viewOf = (standings: object[], today: string[] = [], list: LessonSummary[] = lessons) =>
   skillsViewOf(skillMapOf(overviewOf(standings, today), list, 'en'), 'en');
 const three = [
