@@ -120,6 +120,7 @@ const exam: Shape = {
     },
   ],
 };
+const drill: Shape = { certificate: 'string', domain: 'string', percent: 'number' };
 
 const chart: Shape = { id: 'string', description: 'string', initial: 'string', states: {} };
 const skills: Shape = [
@@ -306,7 +307,9 @@ export const COMMANDS: readonly DocumentedLine[] = [
   { line: 'k8s-descompuesto check', status: 2 },
 
   { line: 'k8s-descompuesto exam ckad --tasks 1 --minutes 1 --seed 1 --lang es --json', status: 0, prints: exam },
+  { line: 'k8s-descompuesto exam cka --domain troubleshooting --tasks 1 --seed 1 --json', status: 0, prints: drill },
   { line: 'k8s-descompuesto exam nosuch', status: 2 },
+  { line: 'k8s-descompuesto exam cka --domain nosuch', status: 2 },
 
   { line: 'k8s-descompuesto images nginx | grep docker.io/library/nginx', status: 0 },
   { line: 'k8s-descompuesto images nosuch', status: 1 },

@@ -147,7 +147,7 @@ async function workOn(
   } = output;
   const { commands, continued, isPractice, onlyTasks, size } = text.exam;
   const introduction = sitting.interruptions > 0 ? continued : describeRules(sitting.certificate, text.exam);
-  if (sitting.domain !== undefined && sitting.plannedTasks !== undefined) say(onlyTasks(sitting.tasks.length));
+  if (sitting.plannedTasks !== undefined) say(onlyTasks(sitting.tasks.length));
   say(`${size(examNameOf(sitting), sitting.tasks.length, sitting.minutes)}. ${isPractice}`, introduction, '', commands);
   const editor = defaultEditor(context.environment);
   if (process.stdin.isTTY) say(editor === undefined ? text.exam.noEditor : text.exam.editor(editor));

@@ -3,8 +3,8 @@
 export const EXAMS = ['CKA', 'CKAD'] as const;
 /** As in the real exams: 16 tasks in two hours. */
 export const USUAL_TASKS = 16;
-/** A drill has the tasks of only one domain. */
-export const DRILL_TASKS = 5;
+/** A drill has the tasks of only one domain. Each domain has at least this many. */
+export const DRILL_TASKS = 4;
 const MINUTES_PER_TASK = 7.5;
 /** Each task keeps its cluster in memory until the end. */
 export const MAX_TASKS = 20;

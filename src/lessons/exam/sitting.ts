@@ -52,7 +52,7 @@ export interface SittingTask extends ChosenTask {
 export interface SittingState {
   readonly certificate: ExamPlan['certificate'];
   readonly domain?: ExamPlan['domain'];
-  /** The number of tasks that the learner asked for, if there are fewer. */
+  /** The number of tasks that the learner asked for, if the domain of a drill has fewer. */
   readonly plannedTasks?: number | undefined;
   readonly seed: number;
   readonly minutes: number;
@@ -96,11 +96,12 @@ export function beginSitting(
 ): Sitting {
   const { certificate, domain, seed = nowMs() % 1_000_000 } = plan;
   const tasks = composeExam(library.templates, certificate, plan.tasks, seed, domain);
-  const minutes = minutesOf({ ...plan, tasks: tasks.length });
+  const isCutShort = domain !== undefined && tasks.length < plan.tasks;
+  const minutes = minutesOf(isCutShort ? { ...plan, tasks: tasks.length } : plan);
   const state: SittingState = {
     certificate,
     domain,
-    plannedTasks: tasks.length < plan.tasks ? plan.tasks : undefined,
+    plannedTasks: isCutShort ? plan.tasks : undefined,
     seed,
     minutes,
     leftMs: minutes * 60_000,

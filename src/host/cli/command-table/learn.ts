@@ -138,7 +138,7 @@ export const learnCommands: readonly ListedCommand[] = [
     operands: '[cka | ckad]',
     flags: [
       { name: 'domain', value: 'DOMAIN', about: 'drill only this domain; a drill does not count as an exam' },
-      { name: 'tasks', value: 'N', about: 'number of tasks (default 16, or 5 with --domain)' },
+      { name: 'tasks', value: 'N', about: 'number of tasks (default 16, or 4 with --domain)' },
       { name: 'minutes', value: 'N', about: 'time limit (default 7.5 minutes per task)' },
       { name: 'seed', value: 'N', about: 'random seed: the same number gives the same exam' },
       { ...json, about: 'print the result as one JSON document; everything else goes to stderr' },

@@ -97,7 +97,7 @@ const MEANINGS: Readonly<Record<string, string>> = {
   revision: 'use this revision instead of the newest',
   'rollback-on-failure': 'wait, and if it fails go back to the last good revision',
   selector: 'list only releases with these labels, such as team=shop',
-  'server-side': 'use server-side apply: true, false, or auto for as in the last revision',
+  'server-side': 'use server-side apply: true, false, or auto to follow the last revision',
   set: 'set values, which win over -f: key1=val1,key2.inner=val2,list={a,b}',
   'set-file': 'set a value to the content of a file: key=path',
   'set-json': `set a value from JSON: 'key={"a":1}'`,

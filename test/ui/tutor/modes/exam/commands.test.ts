@@ -14,6 +14,7 @@ const [unfinished, graded] = [saved(sitting), saved({ ...sitting, percent: 80 })
 const planned = (changes: object) => ({ type: 'exam.planned', plan: { ...plan, ...changes } });
 const continued = planned({ certificate: 'CKAD', tasks: 2 });
 const withTasks = (tasks: number) => ({ state: { exam: { plan: { ...plan, tasks } } } });
+const lastDrill = { state: { exam: { plan: { ...plan, domain: 'troubleshooting', tasks: 4 } } } };
 const result = { exam: { result: () => ({ tasks: [{ lesson: 'first' }, { lesson: 'second' }] }) } };
 const failsToSave = { run: { saver: { save: () => 'full' } } };
 
@@ -27,6 +28,11 @@ test.each<Row>([
   ['examOther', {}, [planned({ certificate: 'CKAD' })]],
   ['examLonger', {}, [planned({ tasks: 6 })]],
   ['examDomain', {}, [planned({ domain: 'architecture' })]],
+  ['examDomain', withTasks(16), [planned({ domain: 'architecture', tasks: 4 })]],
+  ['examDomain - storage', {}, [planned({ domain: 'storage' })]],
+  ['examDomain', lastDrill, [planned({ tasks: 16 })]],
+  ['examDomain - all', lastDrill, [planned({ tasks: 16 })]],
+  ['examOther', lastDrill, [planned({ certificate: 'CKAD', tasks: 16 })]],
   ['examShorter', {}, [planned({ tasks: 4 })]],
   ['examLonger', withTasks(MAX_TASKS), [planned({ tasks: MAX_TASKS })]],
   ['examShorter', withTasks(1), [planned({ tasks: 1 })]],
