@@ -140,6 +140,8 @@ export function wrongShell(situation: Situation): Remark | undefined {
   const isLocalEtcd = program === 'etcdctl' && !command.includes('--endpoints') && /deadline|not found/.test(output);
   if (isLocalEtcd && (host === LAPTOP || (isWorker && !/^(cp|etcd)/.test(host))))
     return supplying(words.onControlPlane, 'ssh');
+  if (/\betcdctl /.test(command) && !command.includes('--cacert') && output.includes('error reading server preface'))
+    return words.etcdCertificates;
   const isForNode =
     /^(crictl|kubeadm|kubelet)$/.test(missing) ||
     (/^(systemctl|journalctl|service) .*(kubelet|containerd)/.test(command) &&

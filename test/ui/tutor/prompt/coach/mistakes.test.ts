@@ -52,6 +52,7 @@ test.each<Row>([
   ['kubectl get pods', 'localhost:8080 was refused', undefined],
   ['etcdctl get a', 'deadline exceeded', words.onControlPlane('`ssh`'), onNode],
   ['etcdctl get a', undefined, words.onControlPlane('`ssh`')],
+  ['ssh cp-1 etcdctl get a', 'error reading server preface: EOF', words.etcdCertificates],
   ['etcdctl get a --endpoints=b', 'deadline exceeded', undefined],
   ['etcdctl get a', 'deadline exceeded', undefined, inPod],
   ['ssh etcd-1 etcdctl get a', 'deadline exceeded', undefined],
