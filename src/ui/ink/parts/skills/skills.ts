@@ -91,9 +91,9 @@ function areasPane(view: SkillsView, selected: SkillView | undefined, model: Ter
 }
 
 /** The solid skills of an exam, and its last score. */
-function examRow(exam: Tally, { scores }: SkillsView, width: number, { theme }: TerminalModel): string {
+function examRow(exam: Tally, { scores }: SkillsView, width: number, { text, theme }: TerminalModel): string {
   const percent = scores.find(({ certificate }) => certificate === exam.name)?.lastPercent;
-  const score = percent === undefined ? '' : ` · ${Math.round(percent)} %`;
+  const score = percent === undefined ? '' : ` · ${text.skills.score(Math.round(percent))}`;
   return examBar(exam, width - cells(score), theme) + score;
 }
 

@@ -8,6 +8,7 @@ const english = {
   title: 'Skills',
   byArea: 'By area',
   solidByExam: 'Solid skills',
+  score: (percent: number) => `exam ${percent} %`,
   weakest: 'What to do next',
   allSolid: 'Every skill is solid. They come back when it is time to recall them.',
   areas: {
@@ -39,6 +40,7 @@ const spanish: SkillsWords = {
   title: 'Habilidades',
   byArea: 'Por área',
   solidByExam: 'Firmes',
+  score: (percent) => `nota ${percent} %`,
   weakest: 'Qué hacer ahora',
   allSolid: 'Todas tus habilidades están firmes. Volverán cuando toque recordarlas.',
   areas: {
