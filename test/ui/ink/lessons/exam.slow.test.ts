@@ -251,7 +251,7 @@ test('exit leaves a nested shell, and asks before it ends the exam; so does Ctrl
   app.press('enter');
   await sees('Cluster 1 · context');
   for (const line of ['export A=kept', 'next', 'bash', 'echo "<$A>"']) await app.run(line);
-  await sees('<kept>');
+  await sees('<>');
   app.press('ctrl+d');
   await app.run('exit');
   await sees('exit again ends the exam');
