@@ -29,7 +29,7 @@ world:
         for name in etcd kube-apiserver kube-controller-manager kube-scheduler; do
           unit $name "$(sed -n 's/^    - \(--.*\)/\1/p' $name.yaml | tr '\n' ' ')" > /etc/systemd/system/$name.service
         done
-        unit kube-proxy '--kubeconfig=/etc/kubernetes/kube-proxy.conf --cluster-cidr=10.244.0.0/16' > /root/kube-proxy.service
+        unit kube-proxy '--kubeconfig=/etc/kubernetes/kube-proxy.conf --proxy-mode=iptables --cluster-cidr=10.244.0.0/16' > /root/kube-proxy.service
         kubeadm kubeconfig user --client-name system:kube-proxy > /root/kube-proxy.conf
         SCRIPT
         kubectl delete daemonset kube-proxy -n kube-system

@@ -85,10 +85,10 @@ it('nodes have the CPU and the pods that the file says, wherever it says it', as
 });
 
 it('kube-proxy sizes the conntrack table of a node with a fraction of a CPU by its processors', async () => {
-  const world = await bootedWorld(read('{workers: 1, capacity: {worker: {cpu: 4500m}}}').spec, 1);
+  const world = await bootedWorld(read('{workers: 1, capacity: {worker: {cpu: 8500m}}}').spec, 1);
   const shell = createShell(createGateway(world));
   const { stdout } = await shell.runScript('sleep 5; ssh node-1 sysctl -n net.netfilter.nf_conntrack_max');
-  expect(stdout).toBe(`${5 * 32_768}\n`);
+  expect(stdout).toBe(`${9 * 32_768}\n`);
 });
 
 it('the spec in a session of an earlier release keeps its rounded machines', async () => {

@@ -169,7 +169,9 @@ function ofService(cluster: Investigation, service: KubeObject): Idle | undefine
 
 function ofAutoscaler(cluster: Investigation, autoscaler: KubeObject): Idle | undefined {
   const conditions = objects(autoscaler, 'status', 'conditions');
-  const failed = conditions.find(({ type, status }) => type !== 'ScalingLimited' && status === 'False');
+  const failed = conditions.find(
+    ({ type, status }) => (type === 'AbleToScale' || type === 'ScalingActive') && status === 'False',
+  );
   if (isTrue(autoscaler, 'ScalingActive') || text(failed, 'reason') === 'ScalingDisabled') return undefined;
   const types = objects(autoscaler, 'spec', 'metrics').map((metric) => text(metric, 'type'));
   const needsOwnApi = types.length > 0 && !types.some((type) => type.endsWith('Resource'));

@@ -2,6 +2,7 @@
  * csi-resizer: lets the driver enlarge a volume when its claim requests more. The file system grows on the node, by the kubelet.
  * @source kubernetes-csi/external-resizer:pkg/controller/controller.go
  */
+import { claimConditions, conditionsBesideResizing } from '../../k8s/api/claim-conditions.ts';
 import { csiSourceOf } from '../../k8s/api/protocols/csi.ts';
 import { formatBytes, quantityValue } from '../../k8s/api/quantity.ts';
 import type { PersistentVolume, PersistentVolumeClaim, ResourceList } from '../../k8s/api/types.ts';
@@ -33,18 +34,10 @@ export const csiResizerProgram = sidecarProgram<Cache>({
     const volume = yield* work.get<PersistentVolume>('volumes', claim.spec.volumeName ?? '');
     if (volume === undefined || csiSourceOf(volume)?.driver !== work.driver) return;
     const isEnlarged = quantityValue(volume.spec.capacity?.['storage'] ?? 0) >= requestOf(claim);
-    if (isEnlarged && conditionsOf(claim).some(({ type }) => type === PENDING)) return;
+    if (isEnlarged && claimConditions(claim).some(({ type }) => type === PENDING)) return;
     yield* resize(claim, volume, work);
   },
 });
-
-interface ClaimCondition {
-  readonly type: string;
-}
-
-function conditionsOf({ status }: PersistentVolumeClaim): readonly ClaimCondition[] {
-  return (status?.['conditions'] as readonly ClaimCondition[] | undefined) ?? [];
-}
 
 function requestOf({ spec }: PersistentVolumeClaim): number {
   return quantityValue(spec.resources?.requests?.['storage'] ?? 0);
@@ -57,7 +50,8 @@ function wantsMore(claim: PersistentVolumeClaim): boolean {
 
 function* resize(claim: PersistentVolumeClaim, volume: PersistentVolume, work: Resizer): Steps<void> {
   const { name } = volume.metadata;
-  yield* setStatus(claim, { conditions: [yield* condition('Resizing', undefined, work)] });
+  const others = conditionsBesideResizing(claim);
+  yield* setStatus(claim, { conditions: [...others, yield* condition('Resizing', undefined, work)] });
   yield* work.record(claim, 'Normal', 'Resizing', `External resizer is resizing volume ${name}`);
   const volumeId = csiSourceOf(volume)?.volumeHandle ?? '';
   const grown = yield* csi(work.socket, 'ControllerExpandVolume', { volumeId, sizeBytes: requestOf(claim) });
@@ -70,11 +64,11 @@ function* resize(claim: PersistentVolumeClaim, volume: PersistentVolume, work: R
   const path = `/api/v1/persistentvolumes/${name}`;
   yield* apiObject({ method: 'PATCH', path, body: { spec: { capacity: { storage } } }, contentType: MERGE });
   if (grown.body.needsNode) {
-    yield* setStatus(claim, { conditions: [yield* condition(PENDING, PENDING_MESSAGE, work)] });
+    yield* setStatus(claim, { conditions: [...others, yield* condition(PENDING, PENDING_MESSAGE, work)] });
     yield* work.record(claim, 'Normal', 'FileSystemResizeRequired', 'Require file system resize of volume on node');
     return;
   }
-  yield* setStatus(claim, { capacity: { storage }, conditions: null });
+  yield* setStatus(claim, { capacity: { storage }, conditions: others });
   yield* work.record(claim, 'Normal', 'VolumeResizeSuccessful', 'Resize volume succeeded');
 }
 

@@ -22,6 +22,7 @@ import { reportUnsimulated } from '../client/settings/unsimulated.ts';
 import { accessOf, bootstrapEvent, ensureServingCertificate, requestCertificate } from './config/bootstrap.ts';
 import { renewCertificates } from './config/certificate-renewal.ts';
 import { readConfig } from './config/config.ts';
+import { logEffectiveConfig } from './config/config-log.ts';
 import { kubeletHelp } from './config/help.ts';
 import { containerMachine } from './containers/container.machine.ts';
 import { hookDone } from './containers/hook-results.ts';
@@ -210,6 +211,7 @@ export const kubeletProgram: Program = {
 function configure(me: KubeletMemory, io: Io): void {
   const result = readConfig(me.args, io);
   if (!result.ok) {
+    if (result.effective !== undefined) logEffectiveConfig(io, result.effective);
     fail(io, result.error);
     return;
   }
@@ -224,6 +226,7 @@ function configure(me: KubeletMemory, io: Io): void {
       'codec.go:103',
       `"Using lenient decoding as strict decoding failed" err=${klogValue(strictDecodingError(result.complaints))}`,
     );
+  logEffectiveConfig(io, result.effective);
   reportUnsimulated(io, 'kubelet', result.unsimulated);
   const problem = tlsProblem(io, config);
   if (problem !== undefined) {
@@ -387,7 +390,8 @@ function handleTimer(me: KubeletMemory, io: Io, event: KubeletEvent): void {
       handlePodTimer(me, io, event);
       return;
     default:
-      if (me.client === undefined || !handleApiClientEvent(me.client, io, event)) informerEvent(me, io, event);
+      if (![me.client, me.eventClient].some((client) => client && handleApiClientEvent(client, io, event)))
+        informerEvent(me, io, event);
   }
 }
 

@@ -50,6 +50,8 @@ export interface KubeletMemory {
   config: KubeletConfig | undefined;
   /** Undefined in standalone mode, and until a TLS bootstrap has succeeded. */
   client: ApiClient | undefined;
+  /** Events have a rate limit of their own. Undefined until the first one. */
+  eventClient: ApiClient | undefined;
   bootstrap: Bootstrap | undefined;
   /** Requests for new certificates that have not been signed yet. */
   renewals?: Renewals;
@@ -179,6 +181,7 @@ export function newKubelet(args: readonly string[], host: string, ip: string): K
     ip,
     config: undefined,
     client: undefined,
+    eventClient: undefined,
     bootstrap: undefined,
     informers: informers.create(),
     recorder: createEventRecorder('kubelet', host),

@@ -9,7 +9,7 @@ import { installedVersion } from '../../lib/linux/packages.ts';
 import { formatGoDuration, formatTime } from '../../lib/time/time.ts';
 import { featuresOfKubelet } from '../api/pods/declared-features.ts';
 import type { ContainerLimits } from '../api/protocols/cri.ts';
-import { quantityMilliValue, quantityValue } from '../api/quantity.ts';
+import { canonicalQuantity, quantityMilliValue, quantityValue } from '../api/quantity.ts';
 import type { Condition, Node, NodeStatus, ResourceList, Taint } from '../api/types.ts';
 import { isExtendedResource } from '../api/validation/pods/resource-validation.ts';
 import type { KubeletMemory, MachineInfo } from './memory.ts';
@@ -65,7 +65,7 @@ export function nodeCapacity(me: KubeletMemory): {
   return {
     capacity: {
       cpu: cpuMillis % 1_000 === 0 ? String(cpuMillis / 1_000) : `${cpuMillis}m`,
-      'ephemeral-storage': `${Math.floor(diskBytes / 1_024)}Ki`,
+      'ephemeral-storage': canonicalQuantity(String(diskBytes)),
       ...huge,
       memory: `${Math.floor(memoryBytes / 1_024)}Ki`,
       pods,
@@ -171,6 +171,7 @@ export function nodeStatus(me: KubeletMemory, conditions: readonly Condition[]):
       kubeProxyVersion: '',
       operatingSystem: 'linux',
       architecture: 'amd64',
+      runningInUserNamespace: false,
     },
     features: { supplementalGroupsPolicy: true },
     ...(declaredFeatures.length > 0 && { declaredFeatures }),

@@ -3,6 +3,7 @@
 import type { Io } from '../../kernel/io.ts';
 import { goQuote } from '../../lib/go-quote.ts';
 import type { ObjectReference } from '../api/types.ts';
+import { type ApiClient, createApiClient } from '../client/api-client.ts';
 import { recordEvent } from '../client/event-recorder.ts';
 import { klog } from '../client/klog.ts';
 import type { KubeletMemory } from './memory.ts';
@@ -40,7 +41,7 @@ export function recordNodeEvent(
   message: string,
 ): void {
   const name = me.config?.nodeName ?? me.host;
-  // As in the real kubelet, the UID is the node's name.
+  // `kubectl describe node` also finds events whose UID is the node's name, which is known before the Node is.
   record(me, io, { apiVersion: 'v1', kind: 'Node', name, uid: name }, type, reason, message);
 }
 
@@ -53,7 +54,14 @@ export function record(
   message: string,
 ): void {
   if (me.client === undefined) io.note(message);
-  else recordEvent(me.recorder, me.client, io, about, type, reason, message);
+  else recordEvent(me.recorder, eventClientOf(me, me.client), io, about, type, reason, message);
+}
+
+/** It follows the main client's credentials, which change when the certificate is renewed. */
+function eventClientOf(me: KubeletMemory, { config }: ApiClient): ApiClient {
+  me.eventClient ??= createApiClient(config, me.config?.eventQps, me.config?.eventBurst, 'events');
+  if (me.eventClient.config !== config) me.eventClient = { ...me.eventClient, config };
+  return me.eventClient;
 }
 
 export function logSkippedPod(io: Io, { key, uid }: PodWorker, error: string): void {

@@ -12,7 +12,14 @@ import { memoByText } from '../../lib/memo.ts';
 import { durationMs, formatGoDuration } from '../../lib/time/time.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { decodeDocument, type Scheme } from '../api/encoding/document.ts';
-import { aggregateText, type FieldError, fieldErrorText, invalid, notSupported } from '../api/field-error.ts';
+import {
+  aggregateText,
+  duplicate,
+  type FieldError,
+  fieldErrorText,
+  invalid,
+  notSupported,
+} from '../api/field-error.ts';
 import { checkGates, gatesOfFile } from '../client/settings/feature-gates.ts';
 import { PROXY_FIELDS, PROXY_FLAGS } from './flags.ts';
 
@@ -207,15 +214,15 @@ function addressErrors(field: string, address: string): FieldError[] {
   ];
 }
 
+const NODE_PORT_KEYWORDS = ['primary', 'localhost', 'all'];
+
 function nodePortErrors(addresses: readonly string[]): FieldError[] {
-  const errors: FieldError[] = [];
-  for (const [i, address] of addresses.entries()) {
+  return addresses.flatMap((address, i) => {
     const field = `NodePortAddresses[${i}]`;
-    if (address === 'primary')
-      return addresses.length === 1 ? [] : [...errors, invalid(field, address, "can't use both 'primary' and CIDRs")];
-    if (parseCidr(address) === undefined) errors.push(invalid(field, address, 'must be a valid CIDR'));
-  }
-  return errors;
+    if (NODE_PORT_KEYWORDS.includes(address)) return addresses.indexOf(address) < i ? duplicate(field, address) : [];
+    const why = "must be a valid CIDR or one of the keywords 'primary', 'localhost', 'all'";
+    return parseCidr(address) === undefined ? invalid(field, address, why) : [];
+  });
 }
 
 function detectorErrors(configuration: ProxyConfiguration): FieldError[] {

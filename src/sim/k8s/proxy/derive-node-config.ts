@@ -2,6 +2,7 @@
 
 import type { Io } from '../../kernel/io.ts';
 import { isIpv6 } from '../../lib/address.ts';
+import type { NetfilterChange } from '../api/protocols/netfilter.ts';
 import { quantityValue } from '../api/quantity.ts';
 import { hostLinks } from '../client/netlink.ts';
 import { type KubeProxy, nodeOf } from './memory.ts';
@@ -19,7 +20,11 @@ export function configOf(me: KubeProxy, io: Io, ipFamily: IpFamily = 'IPv4'): Pr
   const isNodeIp = ({ type, address }: { readonly type: string; readonly address: string }) =>
     type === 'InternalIP' && isIpv6(address) === isV6;
   const nodeIP = (node?.status?.addresses ?? []).find(isNodeIp)?.address ?? loopback;
-  const { nodePortAddresses } = configuration;
+  const keywords = new Map([
+    ['primary', `${nodeIP}/${isV6 ? 128 : 32}`],
+    ['localhost', isV6 ? '::1/128' : '127.0.0.0/8'],
+    ['all', isV6 ? '::/0' : '0.0.0.0/0'],
+  ]);
   return Object.freeze({
     nodeName: me.nodeName,
     zone: node?.metadata.labels?.[ZONE_LABEL] ?? '',
@@ -32,25 +37,33 @@ export function configOf(me: KubeProxy, io: Io, ipFamily: IpFamily = 'IPv4'): Pr
     randomFully: true,
     nfacct: true,
     localhostNodePorts: configuration.localhostNodePorts && me.nft === undefined,
-    nodePortAddresses: nodePortAddresses[0] === 'primary' ? [`${nodeIP}/${isV6 ? 128 : 32}`] : nodePortAddresses,
+    nodePortAddresses: configuration.nodePortAddresses.map((text) => keywords.get(text) ?? text),
     conntrackTCPBeLiberal: configuration.conntrackTCPBeLiberal,
   });
 }
 
+/** The node's first address, and its first one of the other family. @source pkg/util/node/node.go GetNodeHostIPs */
+export function nodeIpsOf(me: KubeProxy): string[] {
+  const addresses = nodeOf(me)?.status?.addresses ?? [];
+  const ips = ['InternalIP', 'ExternalIP'].flatMap((wanted) =>
+    addresses.filter(({ type }) => type === wanted).map(({ address }) => address),
+  );
+  return ips.filter((ip, at) => ips.findIndex((other) => isIpv6(other) === isIpv6(ip)) === at);
+}
+
 /** The sysctls that kube-proxy sets. @source pkg/proxy/conntrack/sysctls.go, pkg/proxy/iptables/proxier.go NewProxier */
-export function sysctlsOf(me: KubeProxy): Record<string, number> {
+export function kernelSettingsOf(me: KubeProxy): Pick<NetfilterChange, 'sysctls' | 'minConntrackSize'> {
   const { configuration } = me;
   const sysctls: Record<string, number> = {};
-  if (configuration === undefined) return sysctls;
+  if (configuration === undefined) return {};
   // A machine with 1500m has two processors.
   const cores = Math.max(1, quantityValue(nodeOf(me)?.status?.capacity?.['cpu'] ?? 1));
   const max = Math.max(configuration.conntrackMaxPerCore * cores, configuration.conntrackMin);
-  if (configuration.conntrackMaxPerCore > 0) sysctls['net.netfilter.nf_conntrack_max'] = max;
   if (configuration.conntrackTCPEstablishedSeconds > 0)
     sysctls['net.netfilter.nf_conntrack_tcp_timeout_established'] = configuration.conntrackTCPEstablishedSeconds;
   if (configuration.conntrackTCPBeLiberal) sysctls['net.netfilter.nf_conntrack_tcp_be_liberal'] = 1;
   if (configuration.localhostNodePorts && me.nft === undefined) sysctls['net.ipv4.conf.all.route_localnet'] = 1;
-  return sysctls;
+  return { sysctls, minConntrackSize: configuration.conntrackMaxPerCore > 0 ? max : undefined };
 }
 
 function detector({ configuration }: KubeProxy, podCIDRs: readonly string[], isV6: boolean): LocalDetector {

@@ -38,6 +38,8 @@ export interface KubeProxy {
   configuration: ProxyConfiguration | undefined;
   cleanup: boolean;
   nodeName: string;
+  /** The node's addresses when the proxier was created; undefined before that. */
+  nodeIps: readonly string[] | undefined;
   client: ApiClient | undefined;
   readonly caches: Caches<Watched>;
   rules: RuleSet | undefined;

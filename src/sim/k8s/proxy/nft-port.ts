@@ -171,8 +171,10 @@ function firewallRule({ sourceRanges, loadBalancerVIPs }: ServicePortInfo, confi
   return `${NFT_FAMILIES[config.ipFamily].ip} saddr != { ${sources.join(' , ')} } drop`;
 }
 
-/** Chooses an endpoint at random. */
+/** Chooses an endpoint at random, if there is more than one. */
 function translation({ protocol }: ServicePortInfo, members: readonly EndpointInfo[], family: NftFamily): string {
+  const [first] = members;
+  if (first !== undefined && members.length === 1) return `meta l4proto ${protocol} dnat to ${first.name}`;
   const targets = members.map(({ ip, port }, i) => `${i} : ${ip} . ${port}`).join(' , ');
   return `meta l4proto ${protocol} dnat ${family.ip} addr . port to numgen random mod ${members.length} map { ${targets} }`;
 }

@@ -21,9 +21,10 @@ import {
 import type { Change } from '../client/informer.ts';
 import { klog, klogValue } from '../client/klog.ts';
 import { hostLinks } from '../client/netlink.ts';
+import { createSeriesRecorder, recordSeriesEvent } from '../client/series-recorder.ts';
 import { reportUnsimulated } from '../client/settings/unsimulated.ts';
 import { readConfiguration } from './configuration.ts';
-import { configOf } from './derive-node-config.ts';
+import { configOf, nodeIpsOf } from './derive-node-config.ts';
 import { proxyFlags } from './flags.ts';
 import { answerHealth, listenForHealth } from './health.ts';
 import { proxyHelp } from './help.ts';
@@ -43,7 +44,9 @@ const NODE_TIMEOUT_MS = 30_000;
 const CHANGED: OwnEvent = { type: 'CHANGED' };
 const NOT_SIMULATED = 64;
 const IPVS_DEPRECATED =
-  "The ipvs proxier is now deprecated and may be removed in a future release. Please use 'nftables' instead.";
+  "The ipvs proxier has been deprecated and will be disabled by default in Kubernetes 1.40 and removed in Kubernetes 1.43. Migrate to the 'nftables' proxier instead.";
+const NO_MODE =
+  "No kube-proxy mode specified: defaulting to 'iptables'. Note that in Kubernetes 1.40 the default mode will switch to 'nftables'. If you wish to continue using 'iptables' mode, you must explicitly specify 'mode: iptables' in the kube-proxy config file, or '--proxy-mode iptables' on the kube-proxy command line.";
 
 /** Once it has read its configuration. Not on the root, where they would apply to `--cleanup` too. */
 const WATCHING = {
@@ -144,8 +147,7 @@ export const proxyMachine = setup({
   guards: {
     isCleanup: ({ context: { me } }) => me.cleanup,
     hasStarted: ({ context: { me } }) => me.client !== undefined,
-    nodeHasAddress: ({ context: { me } }) =>
-      (nodeOf(me)?.status?.addresses ?? []).some(({ type }) => type === 'InternalIP'),
+    nodeHasAddress: ({ context: { me } }) => nodeIpsOf(me).length > 0,
     areCachesSynced: ({ context: { me } }) =>
       informers.synced(me.caches) && (me.nft === undefined || serviceRanges.synced(me.nft.ranges)),
     isCanaryCheck: ({ event }) => isExitOf(event, 'canary'),
@@ -232,6 +234,7 @@ export const proxyProgram: Program = {
     configuration: undefined,
     cleanup: false,
     nodeName: '',
+    nodeIps: undefined,
     client: undefined,
     caches: informers.create(),
     rules: undefined,
@@ -279,8 +282,8 @@ function readFlags({ context: { me, io } }: Args): void {
   if (me.cleanup) return;
   if (configuration.mode === 'nftables') me.nft = newNftState();
   if (configuration.mode === 'ipvs') {
-    klog(io, 'I', 'server_linux.go:194', '"Using ipvs Proxier"');
-    klog(io, 'E', 'server_linux.go:196', `"${IPVS_DEPRECATED}"`);
+    klog(io, 'I', 'server_linux.go:191', '"Using ipvs Proxier"');
+    klog(io, 'E', 'server_linux.go:193', `"${IPVS_DEPRECATED}"`);
     reportUnsimulated(io, 'kube-proxy', ['proxy mode ipvs'], true);
     io.exit(NOT_SIMULATED);
     return;
@@ -312,10 +315,8 @@ function clientOf(me: KubeProxy): ApiClient {
 
 function createProxier({ context: { me, io } }: Args): void {
   const config = configOf(me, io);
-  const nodeIps = (nodeOf(me)?.status?.addresses ?? []).flatMap(({ type, address }) =>
-    type === 'InternalIP' ? [address] : [],
-  );
-  if (nodeIps.length === 0) nodeIps.push(config.nodeIP);
+  me.nodeIps = nodeIpsOf(me);
+  const nodeIps = me.nodeIps.length === 0 ? [config.nodeIP] : me.nodeIps;
   klog(io, 'I', 'server.go:217', `"Successfully retrieved NodeIPs" NodeIPs=${JSON.stringify(nodeIps)}`);
   if (config.nodePortAddresses.length === 0)
     klog(
@@ -327,8 +328,9 @@ function createProxier({ context: { me, io } }: Args): void {
   const isDualStack = hostLinks(io).ipv6Interfaces.size > 0;
   if (isDualStack) klog(io, 'I', 'server.go:261', '"kube-proxy running in dual-stack mode" primary ipFamily="IPv4"');
   else klog(io, 'I', 'server.go:263', '"kube-proxy running in single-stack mode" ipFamily="IPv4"');
-  if (me.nft === undefined) klog(io, 'I', 'server_linux.go:132', '"Using iptables Proxier"');
-  else klog(io, 'I', 'server_linux.go:254', '"Using nftables Proxier"');
+  if (me.configuration?.mode === '') warnOfDefaultMode(me, io);
+  if (me.nft === undefined) klog(io, 'I', 'server_linux.go:144', '"Using iptables Proxier"');
+  else klog(io, 'I', 'server_linux.go:231', '"Using nftables Proxier"');
   if (config.localDetector.kind === 'none')
     klog(
       io,
@@ -340,6 +342,13 @@ function createProxier({ context: { me, io } }: Args): void {
   if (isDualStack) me.ipv6Rules = newRuleSet(configOf(me, io, 'IPv6'));
 }
 
+function warnOfDefaultMode(me: KubeProxy, io: Io): void {
+  klog(io, 'E', 'server_linux.go:141', `"${NO_MODE}"`);
+  const node = { apiVersion: 'v1', kind: 'Node', name: me.nodeName };
+  const event = { type: 'Warning', reason: 'KubeProxyDefaultMode', action: 'StartKubeProxy', note: NO_MODE } as const;
+  recordSeriesEvent(createSeriesRecorder('kube-proxy', io.hostname), clientOf(me), io, node, event);
+}
+
 /** Handles all other events: watch events, health checks, API responses. */
 function handleEvent({ context: { me, io }, event }: Args): void {
   const { client } = me;
@@ -347,11 +356,32 @@ function handleEvent({ context: { me, io }, event }: Args): void {
   if (client === undefined || handleApiClientEvent(client, io, event)) return;
   if (me.nft !== undefined && serviceRanges.event(me.nft.ranges, client, io, event, () => {})) return;
   let changed = false;
+  let mustExit = false;
   const onChange = (...change: Change<Watched>) => {
+    mustExit ||= change[0] === 'nodes' && reportNodeChange(me, io);
     changed = updateRuleSet(me, io, ...change) || changed;
   };
   if (!informers.event(me.caches, client, io, event, onChange)) return;
-  if (changed && me.lastSyncUs >= 0) io.raise(CHANGED);
+  if (mustExit) io.exit(1);
+  else if (changed && me.lastSyncUs >= 0) io.raise(CHANGED);
+}
+
+/**
+ * kube-proxy reads its node's addresses only once, so it must start again when they change.
+ * @returns whether the Node is gone or has other addresses
+ * @source pkg/proxy/node.go
+ */
+function reportNodeChange(me: KubeProxy, io: Io): boolean {
+  if (me.nodeIps === undefined) return false;
+  const node = `node="${me.nodeName}"`;
+  if (nodeOf(me) === undefined) {
+    klog(io, 'I', 'node.go:218', `"Node is being deleted" ${node}`);
+    return true;
+  }
+  const [now, old] = [nodeIpsOf(me), me.nodeIps].map((ips) => JSON.stringify(ips.length === 0 ? null : ips));
+  if (now === old) return false;
+  klog(io, 'I', 'node.go:209', `"NodeIPs changed for the node" ${node} newNodeIPs=${now} oldNodeIPs=${old}`);
+  return true;
 }
 
 /** @returns whether the rules may have to change */

@@ -4,7 +4,7 @@ import type { Io } from '../../kernel/io.ts';
 import type { NetfilterChange, RuleLines } from '../api/protocols/netfilter.ts';
 import { klog } from '../client/klog.ts';
 import { hostLinks } from '../client/netlink.ts';
-import { sysctlsOf } from './derive-node-config.ts';
+import { kernelSettingsOf } from './derive-node-config.ts';
 import { endpointsByPort } from './endpoints.ts';
 import { listenForServiceHealth } from './health.ts';
 import { type CommandTag, type KubeProxy, type OwnEvent, ruleSets } from './memory.ts';
@@ -49,7 +49,7 @@ function changesOf(rules: RuleSet): NetfilterChange['tables'] {
 /** The first sync in nftables mode removes the rules of iptables mode. */
 function nftablesChange(me: KubeProxy): NetfilterChange {
   for (const { pending } of ruleSets(me)) pending.clear();
-  return me.lastUpdatedMs > 0 ? { tables: {} } : { ...IPTABLES_CLEANUP, sysctls: sysctlsOf(me) };
+  return me.lastUpdatedMs > 0 ? { tables: {} } : { ...IPTABLES_CLEANUP, ...kernelSettingsOf(me) };
 }
 
 function fullChange(me: KubeProxy, rules: RuleSet): NetfilterChange {
@@ -59,7 +59,7 @@ function fullChange(me: KubeProxy, rules: RuleSet): NetfilterChange {
     ipv6: ipv6Rules && { tables: allTables(ipv6Rules), jumps: JUMPS },
     jumps: [...JUMPS, ...KUBELET_JUMPS],
     withoutNftables: true,
-    sysctls: sysctlsOf(me),
+    ...kernelSettingsOf(me),
   };
 }
 
@@ -149,11 +149,11 @@ function udpEndpoints(rules: RuleSet): [string, ReadonlySet<string>][] {
     for (const port of servicePorts(service, ipFamily)) {
       if (port.protocol !== 'udp') continue;
       const serving = (endpoints.get(port.key) ?? []).filter((endpoint) => endpoint.serving);
-      if (serving.length === 0) continue;
       const names = new Set(serving.map((endpoint) => endpoint.name));
       for (const ip of [port.clusterIP, ...port.externalIPs, ...port.loadBalancerVIPs])
         result.push([`${ip}:${port.port}`, names]);
-      if (port.nodePort !== 0) result.push([`${ipFamily}:${port.nodePort}`, names]);
+      // A node port matches any address, so without endpoints it would also match flows that have nothing to do with the Service.
+      if (port.nodePort !== 0 && names.size > 0) result.push([`${ipFamily}:${port.nodePort}`, names]);
     }
   }
   return result;

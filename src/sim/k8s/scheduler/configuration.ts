@@ -77,8 +77,8 @@ export const DEFAULT_SCHEDULER_NAME = 'default-scheduler';
 
 export const DEFAULT_GATES: FeatureGates = {
   TaintTolerationComparisonOperators: false,
-  StorageCapacityScoring: false,
-  VolumeLimitScaling: false,
+  StorageCapacityScoring: true,
+  VolumeLimitScaling: true,
   DynamicResourceAllocation: true,
 };
 

@@ -42,6 +42,8 @@ export interface PostFilterResult {
   readonly victims: readonly PodInfo[];
   /** Undefined: success, the plugin found victims to preempt. */
   readonly status?: Status;
+  /** What a successful plugin adds to the pod's `FailedScheduling` event. */
+  readonly message?: string;
 }
 
 /** The failed cycle, as PostFilter plugins see it. */

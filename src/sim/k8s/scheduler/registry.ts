@@ -59,19 +59,19 @@ export type PluginArgs = Readonly<Record<string, unknown>>;
 const entries: readonly PluginEntry[] = [
   { name: 'SchedulingGates', points: ['preEnqueue'], create: () => schedulingGates },
   { name: 'PrioritySort', points: ['queueSort'], create: () => prioritySort },
+  { name: 'NodeName', predicates: ['PodFitsHost'], points: ['preFilter', 'filter'], create: () => nodeName },
   {
     name: 'NodeUnschedulable',
     predicates: ['CheckNodeUnschedulable'],
-    points: ['filter'],
+    points: ['preFilter', 'filter'],
     create: () => nodeUnschedulable,
   },
-  { name: 'NodeName', predicates: ['PodFitsHost'], points: ['filter'], create: () => nodeName },
   {
     name: 'TaintToleration',
     weight: 3,
     predicates: ['PodToleratesNodeTaints', 'CheckNodeMemoryPressure', 'CheckNodeDiskPressure', 'CheckNodeCondition'],
     priorities: ['TaintTolerationPriority'],
-    points: ['filter', 'preScore', 'score'],
+    points: ['preFilter', 'filter', 'preScore', 'score'],
     create: () => taintToleration,
   },
   {

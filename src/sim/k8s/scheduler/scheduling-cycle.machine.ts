@@ -260,7 +260,7 @@ function postFilter({ context: { plugins, cycle, pod, preparation, absent, decis
     if (result.nominatedNode !== undefined) decision.nominatedNode = result.nominatedNode;
     if (result.status === undefined) decision.victims = result.victims;
     if (result.status === undefined || !isRejection(result.status)) {
-      reasons = result.status?.reasons ?? [];
+      reasons = result.status?.reasons ?? [result.message ?? ''];
       break;
     }
     reasons = [...reasons, ...result.status.reasons];

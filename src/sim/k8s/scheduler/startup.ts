@@ -123,8 +123,8 @@ function readGates(text: string): FeatureGates {
   for (const pair of text.split(',')) {
     const [name = '', value = ''] = pair.split('=');
     const on = value.trim() === 'true';
-    if (name === 'AllAlpha') {
-      gates.TaintTolerationComparisonOperators = on;
+    if (name === 'AllAlpha') gates.TaintTolerationComparisonOperators = on;
+    else if (name === 'AllBeta') {
       gates.StorageCapacityScoring = on;
       gates.VolumeLimitScaling = on;
     } else if (isGate(name)) gates[name] = on;

@@ -23,7 +23,7 @@ kernel.keys root_maxbytes=25000000 root_maxkeys=1000000
 net.bridge bridge-nf-call-arptables=1
 net.core netdev_max_backlog=1000 rmem_default=212992 rmem_max=212992 somaxconn=4096 wmem_default=212992 wmem_max=212992
 net.ipv4 tcp_fin_timeout=60 tcp_max_syn_backlog=512 tcp_max_tw_buckets=32768 tcp_slow_start_after_idle=1 tcp_syncookies=1 tcp_timestamps=1
-net.ipv4 tcp_rmem=4096,131072,6291456 tcp_tw_reuse=2 tcp_wmem=4096,16384,4194304
+net.ipv4 tcp_notsent_lowat=4294967295 tcp_rmem=4096,131072,6291456 tcp_tw_reuse=2 tcp_wmem=4096,16384,4194304
 net.ipv4.neigh.default gc_thresh1=128 gc_thresh2=512 gc_thresh3=1024
 net.ipv6.conf.all forwarding=0
 vm dirty_background_ratio=10 dirty_ratio=20 max_map_count=1048576 min_free_kbytes=67584 overcommit_memory=0 swappiness=60 vfs_cache_pressure=100`);

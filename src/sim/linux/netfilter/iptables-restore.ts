@@ -36,6 +36,8 @@ const TABLES: readonly NetfilterTable[] = ['mangle', 'filter', 'nat'];
 export function applyChange(network: HostNetwork, change: NetfilterChange): Refusal {
   const { netfilter, ipv6Netfilter } = network;
   for (const [name, value] of Object.entries(change.sysctls ?? {})) setSysctl(network, name, value);
+  const { minConntrackSize = 0 } = change;
+  if (minConntrackSize > (network.sysctls.get(CONNTRACK_MAX) ?? 0)) setSysctl(network, CONNTRACK_MAX, minConntrackSize);
   if (change.withoutNftables === true)
     for (const table of [NFT_TABLE, NFT_IPV6_TABLE])
       if (netfilter.nftables?.tables.delete(table) === true) netfilter.isPlain = undefined;

@@ -151,13 +151,10 @@ export function journalOf(logs: Logs, systemd: SystemdMemory | undefined, unit?:
     for (const { at, wallMs, text } of logs.get(name) ?? []) {
       while (next < pids.length && pids[next]!.atUs <= at) next++;
       const { pid, atUs } = pids[Math.max(0, next - 1)] ?? { pid: 700, atUs: 0 };
-      lines.push({
-        at,
-        rank: atUs === at ? 3 : 0,
-        wallMs,
-        identifier: systemd === undefined ? short : `${short}[${pid}]`,
-        text,
-      });
+      const identifier = systemd === undefined ? short : `${short}[${pid}]`;
+      // journald makes an entry of each line of a message.
+      for (const line of text.split('\n'))
+        lines.push({ at, rank: atUs === at ? 3 : 0, wallMs, identifier, text: line });
     }
   }
   for (const { at, wallMs, text } of logs.get('systemd') ?? []) {

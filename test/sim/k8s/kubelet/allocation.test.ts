@@ -164,6 +164,11 @@ describe('a resize', () => {
   });
 });
 
+it("reports a pod's own CPU request as it is, although cpu.weight rounds it", () => {
+  const node = new LoneKubelet().start({}, requests('100m'));
+  expect(node.status()['resources']).toMatchObject({ requests: { cpu: '100m' } });
+});
+
 it('reports the resources of a pod as its cgroups have them while it runs, and else as in its spec', () => {
   const node = new LoneKubelet().put(podOf('plain', requests('100m')));
   node.start(exactly('100m'), { restartPolicy: 'Never' });

@@ -301,7 +301,7 @@ describe('the kubelet', () => {
   });
 
   it('reports missing pull secrets, an exceeded deadline, and a command that does not exist', () => {
-    cluster.create(simplePod('secret', {}, { ...onNode, imagePullSecrets: [{ name: 'nope' }] }));
+    cluster.create(simplePod('secret', { image: 'nosuch:1' }, { ...onNode, imagePullSecrets: [{ name: 'nope' }] }));
     cluster.create(simplePod('late', {}, { ...onNode, activeDeadlineSeconds: 5 }));
     cluster.create(simplePod('nosuch', { command: ['nosuch'] }, { ...onNode, restartPolicy: 'Never' }));
     cluster.run(12);

@@ -104,8 +104,15 @@ describe('a pull', () => {
   it('is tried although a pull secret is missing', () => {
     const imagePullSecrets = [{ name: 'a' }, { name: 'there' }, {}, { name: 'b' }];
     const node = new LoneKubelet().put(objectOf('Secret', 'there')).start({}, { imagePullSecrets });
-    expect([node.summary(), ...node.warnings()]).toEqual([
-      'Running web=running',
+    expect([node.summary(), ...node.warnings()]).toEqual(['Running web=running']);
+  });
+
+  it('names the missing pull secrets once it has failed', () => {
+    const imagePullSecrets = [{ name: 'a' }, { name: 'there' }, {}, { name: 'b' }];
+    const node = new LoneKubelet().put(objectOf('Secret', 'there'));
+    node.runtime.errors.set('PullImage', 'denied');
+    node.start({ image: 'app:2' }, { imagePullSecrets });
+    expect(node.warnings().filter((text) => text.includes('secrets'))).toEqual([
       'FailedToRetrieveImagePullSecret: Unable to retrieve some image pull secrets (a, b); attempting to pull the image may not succeed.',
     ]);
   });

@@ -4,7 +4,7 @@ import { at } from '../../../../src/sim/lib/fields.ts';
 import { newHostNetwork } from '../../../../src/sim/linux/network/host.ts';
 import { failure } from './fake-api.ts';
 import { imageNamed } from './fake-runtime.ts';
-import { GI, gaps, LoneKubelet, MI, NODE_IP, objectOf } from './lone-kubelet.ts';
+import { GI, gaps, LoneKubelet, MI, NODE_IP, objectOf, podOf } from './lone-kubelet.ts';
 
 const STATUS = 'PATCH nodes/node/status';
 const ready = (node: LoneKubelet) => node.node.status?.conditions?.find(({ type }) => type === 'Ready');
@@ -242,4 +242,30 @@ describe("a node's Lease", () => {
     expect(intervals.slice(1, 5)).toEqual(['200ms', '400ms', '800ms', '1.6s']);
     expect(node.requests('POST leases')).toHaveLength(2);
   });
+});
+
+it('logs its configuration, without the headers for static pods', () => {
+  const config = { maxPods: 7, staticPodURLHeader: { Authorization: ['secret'] } };
+  const [entry] = new LoneKubelet({ config }).logged('Effective KubeletConfiguration');
+  expect(entry).toContain('\n\tmaxPods: 7\n');
+  expect(entry).toMatch(/Authorization:\s+- "?<masked>/);
+});
+
+it.each([
+  [0, true],
+  [1, false],
+])('with eventRecordQPS %s, sends all events at once: %s', (eventRecordQPS, isUnlimited) => {
+  const node = new LoneKubelet({ config: { eventRecordQPS, eventBurst: 1 } });
+  for (const name of 'abcdefgh') node.put(podOf(name));
+  expect(node.run(3).events('Started').length === 8).toBe(isUnlimited);
+  expect(node.run(60).events('Started')).toHaveLength(8);
+});
+
+it('says why a pod is not ready to start containers', () => {
+  const waiting = new LoneKubelet().start({ volumeMounts: [{ name: 'a', mountPath: '/a' }] }, { volumes: [{ name: 'a', configMap: { name: 'missing' } }] });
+  const finished = new LoneKubelet().start({}, { restartPolicy: 'Never' }).exit('web', 0).run(3);
+  expect([waiting, finished].map((node) => node.condition('PodReadyToStartContainers'))).toMatchObject([
+    { status: 'False', reason: 'PodSandboxNotReady', message: 'no pod sandbox exists' },
+    { status: 'False', reason: 'PodSandboxNotReady', message: 'pod sandbox is not ready' },
+  ]);
 });

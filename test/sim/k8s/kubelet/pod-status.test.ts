@@ -72,7 +72,7 @@ describe("a pod's status", () => {
     expect(conditions(node)?.sort()).toEqual([
       'ContainersReady False ContainersNotReady containers with unready status: [side web]',
       'Initialized False ContainersNotInitialized containers with incomplete status: [init side]',
-      'PodReadyToStartContainers False',
+      'PodReadyToStartContainers False PodSandboxNotReady no pod sandbox exists',
       'PodScheduled True',
       'Ready False ContainersNotReady containers with unready status: [side web]',
     ]);

@@ -141,7 +141,7 @@ describe('a resize', () => {
     resize(cluster, 'p', exactly({ cpu: '400m' }));
     expect(statusOf(cluster, 'p')).toMatchObject({
       allocatedResources: { cpu: '400m' },
-      resources: { limits: { cpu: '400m' }, requests: { cpu: '386m' } },
+      resources: { limits: { cpu: '400m' }, requests: { cpu: '400m' } },
       containerStatuses: [{ restartCount: 0 }],
     });
     resize(cluster, 'p', exactly({ memory: '200Mi' }));

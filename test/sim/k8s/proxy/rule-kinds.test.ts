@@ -199,7 +199,7 @@ describe('the rules of a Service', () => {
     ]);
     expect(nat.get(chainOf('[fd00:244::2]'))?.[1]).toContain('--to-destination [fd00:244::2]:8080');
     expect(nft(`service-${NFT_PORT}`)).toEqual([
-      'meta l4proto tcp dnat ip6 addr . port to numgen random mod 1 map { 0 : fd00:244::2 . 8080 }',
+      'meta l4proto tcp dnat to [fd00:244::2]:8080',
     ]);
     expect(nft('services')).toEqual([
       'ip6 daddr . meta l4proto . th dport vmap @service-ips',

@@ -12,15 +12,51 @@ const internal = (address: string) => ({ type: 'InternalIP', address });
 // biome-ignore format: one line for each case
 it.each([
   ['', '8', [262_144, 86_400, 0, 1]],
-  ['', '2', [131_072, 86_400, 0, 1]],
-  ['--conntrack-min=0 --conntrack-max-per-core=1000 --conntrack-tcp-timeout-established=1h', '1500m', [2_000, 3_600, 0, 1]],
+  ['', '2', [262_144, 86_400, 0, 1]],
+  ['--conntrack-min=0 --conntrack-max-per-core=200000 --conntrack-tcp-timeout-established=1h', '1500m', [400_000, 3_600, 0, 1]],
   ['--conntrack-max-per-core=0 --conntrack-tcp-timeout-established=0s', '2', [262_144, 432_000, 0, 1]],
   ['--conntrack-tcp-be-liberal --iptables-localhost-nodeports=false', '16', [524_288, 86_400, 1, 0]],
-  ['--proxy-mode=nftables', '2', [131_072, 86_400, 0, 0]],
+  ['--proxy-mode=nftables', '9', [294_912, 86_400, 0, 0]],
 ])('sets the sysctls for the flags %j on a node with %s CPUs', (flags, cpu, expected) => {
   const { network } = oneProxy(flags, [{ ...NODE, status: { addresses: [internal(NODE_IP)], capacity: { cpu } } }]);
   const conntrack = ['max', 'tcp_timeout_established', 'tcp_be_liberal'].map((name) => `net.netfilter.nf_conntrack_${name}`);
   expect([...conntrack, 'net.ipv4.conf.all.route_localnet'].map((name) => network.sysctls.get(name))).toEqual(expected);
+});
+
+it('raises a conntrack table that is too small to conntrack-min', () => {
+  const { network, restart } = oneProxy('');
+  network.sysctls.set('net.netfilter.nf_conntrack_max', 60);
+  restart('');
+  expect(network.sysctls.get('net.netfilter.nf_conntrack_max')).toBe(131_072);
+});
+
+it.each([
+  ['', true],
+  ['--proxy-mode=iptables', false],
+])('with the flags %j, warns that no mode is set: %s', (flags, warns) => {
+  expect(oneProxy(flags).log().includes('No kube-proxy mode specified')).toBe(warns);
+});
+
+it.each<[string, (world: ProxyWorld) => void, string | undefined]>([
+  ['is deleted', (world) => world.remove(NODE), '"Node is being deleted" node="node-1"'],
+  [
+    'gets another address',
+    (world) => world.put({ ...NODE, status: { addresses: [internal('192.168.56.99')] } }),
+    `"NodeIPs changed for the node" node="node-1" newNodeIPs=["192.168.56.99"] oldNodeIPs=["${NODE_IP}"]`,
+  ],
+  [
+    'gets a second address',
+    (world) => world.put({ ...NODE, status: { addresses: [internal(NODE_IP), internal('192.168.56.99')] } }),
+    undefined,
+  ],
+])('kube-proxy exits, or not, when its Node %s', (_, change, lastWords) => {
+  const { world, log } = oneProxy('');
+  change(world);
+  world.advance(1);
+  expect([world.running('node-1/kube-proxy'), /"Node(IPs| is).*/.exec(log())?.[0]]).toEqual([
+    lastWords === undefined,
+    lastWords,
+  ]);
 });
 
 describe('at its start, kube-proxy logs', () => {

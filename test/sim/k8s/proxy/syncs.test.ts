@@ -97,7 +97,7 @@ describe('in nftables mode, kube-proxy', () => {
     const { world, run, put, restart, log } = oneProxy(NFT, [...OBJECTS, ...DB]);
     world.remove(DB[0]);
     restart(NFT);
-    expect(run('nft', 'list', 'ruleset').match(/10\.244\.\d\.2(?= \. 8080)/g)).toEqual([LOCAL]);
+    expect(run('nft', 'list', 'ruleset').match(/10\.244\.\d\.2(?=:8080)/g)).toEqual([LOCAL]);
     put(slice('web', [REMOTE]));
     expect(serviceChains(run('nft', 'list', 'chains'))).toEqual(['web']);
     expect(log()).not.toContain('sync failed');
@@ -162,7 +162,7 @@ describe('the conntrack entries of a UDP Service', () => {
     ['stay while their endpoint serves', { [LOCAL]: { ready: false, terminating: true }, [REMOTE]: {} }, 2],
     ['go when it stops serving', { [LOCAL]: { ready: false, serving: false }, [REMOTE]: {} }, 0],
     ['go when it is replaced', { [REMOTE]: {} }, 0],
-    ['stay while there is no other endpoint', { [LOCAL]: { ready: false, serving: false } }, 2],
+    ['stay only for the node port when no endpoint is left', { [LOCAL]: { ready: false, serving: false } }, 1],
   ])('%s', (_title, states, count) => {
     const { world, network, put } = oneProxy('', [{ ...WEB, spec: portless }, DNS, serving({ [LOCAL]: {} })], (each) =>
       each.web('node-1', LOCAL),

@@ -84,9 +84,10 @@ it.each([
 });
 
 it.each([
-  ['VolumeLimitScaling=true', [true, false, true]],
-  ['VolumeLimitScaling=false', [false, false, true]],
-  ['AllAlpha=true', [true, true, true]],
+  ['VolumeLimitScaling=true', [true, true, true]],
+  ['VolumeLimitScaling=false', [false, true, true]],
+  ['AllAlpha=false', [true, true, true]],
+  ['AllBeta=false', [false, false, true]],
 ])('--feature-gates=%s sets only the gates that it names', (text, expected) => {
   const gates = started([ALONE, `--feature-gates=${text}`]).scheduler.settings?.configuration.gates;
   expect([gates?.VolumeLimitScaling, gates?.StorageCapacityScoring, gates?.DynamicResourceAllocation]).toEqual(

@@ -11,7 +11,8 @@ import { whyNode } from '../control-plane/components.ts';
 const NOT_REGISTERED = /driver name (\S+) not found in the list|does not contain driver (\S+)/;
 const NFS_PROBLEM =
   /mount\.nfs: (?:mounting \S+ failed, reason given by server: )?(.+?)(?: for| while mounting|$) ?([^:\s]*)/m;
-const IN_USE = /Multi-Attach error .* already used by pod\(s\) (.+)$/;
+/** The events of a saved session may have the older wording. */
+const IN_USE = /(?:Waiting for detach|Multi-Attach error) .* already used by pod\(s\) (.+)$/;
 
 /** @param message  of the newest Event about the pod's volumes */
 export function whyVolume(context: Investigation, pod: Pod, message: string): Finding | undefined {

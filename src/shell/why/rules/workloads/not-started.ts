@@ -54,7 +54,7 @@ export function whyNotStarted(context: Investigation, pod: Pod, cause: Waiting):
   );
 }
 
-const VOLUME_ERROR = /Multi-Attach|Attach(Volume)?\.|Mount(Volume|Device)/;
+const VOLUME_ERROR = /Waiting for detach|Multi-Attach|Attach(Volume)?\.|Mount(Volume|Device)/;
 
 function changeToMissingData(context: Investigation, pod: Pod, message: string): Finding | undefined {
   if (/find key|non-existent (config|secret) key/.test(message))

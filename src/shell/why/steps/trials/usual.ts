@@ -26,7 +26,7 @@ const CONTAINER = /ontainers\.\*$/;
 const MOUNT = /volumeMounts\.\*$/;
 const DENIED = /permission denied|not permitted|not writable/i;
 const UNWRITABLE = /(\/[\w./-]+)\/[\w.-]+[^/\n]*(read-only file system|permission denied)/i;
-const NO_ROOM: readonly Sign[] = ['podUnscheduled', 'surgesFirst', /Multi-Attach/];
+const NO_ROOM: readonly Sign[] = ['podUnscheduled', 'surgesFirst', /Waiting for detach|Multi-Attach/];
 const SOME_USER = 1000;
 const MIN_MEMORY = 256 * 2 ** 20;
 

@@ -22,10 +22,11 @@ export function podLimits(spec: PodSpec): Amounts {
 }
 
 /** Whether a container or volume has a limit for ephemeral storage. */
-export function limitsStorage({ containers, volumes }: PodSpec): boolean {
+export function limitsStorage({ containers, initContainers, volumes }: PodSpec): boolean {
   return (
-    containers.some(({ resources }) => resources?.limits?.['ephemeral-storage'] !== undefined) ||
-    (volumes ?? []).some((volume) => sizeLimitBytes(volume) > 0)
+    [...containers, ...(initContainers ?? [])].some(
+      ({ resources }) => resources?.limits?.['ephemeral-storage'] !== undefined,
+    ) || (volumes ?? []).some((volume) => sizeLimitBytes(volume) > 0)
   );
 }
 

@@ -30,6 +30,8 @@ export interface NetfilterChange {
   /** Delete the tables of nftables mode, if they exist. */
   readonly withoutNftables?: boolean | undefined;
   readonly sysctls?: Readonly<Record<string, number>> | undefined;
+  /** Raise `nf_conntrack_max` to this value; a higher one stays. */
+  readonly minConntrackSize?: number | undefined;
   /** The same for ip6tables. */
   readonly ipv6?: Pick<NetfilterChange, 'tables' | 'jumps' | 'lastRules' | 'unlink'> | undefined;
   /** Delete conntrack entries of UDP connections to these addresses, unless they go to one of these endpoints. */

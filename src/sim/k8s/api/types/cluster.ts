@@ -32,6 +32,20 @@ export interface Node extends Typed<'Node'> {
   readonly status?: Opt<NodeStatus>;
 }
 
+interface NodeSystemInfo {
+  readonly machineID?: string;
+  readonly systemUUID?: string;
+  readonly bootID?: string;
+  readonly kernelVersion?: string;
+  readonly osImage?: string;
+  readonly containerRuntimeVersion?: string;
+  readonly kubeletVersion?: string;
+  readonly kubeProxyVersion?: string;
+  readonly operatingSystem?: string;
+  readonly architecture?: string;
+  readonly runningInUserNamespace?: boolean;
+}
+
 export interface NodeStatus {
   readonly capacity?: Opt<ResourceList>;
   readonly allocatable?: Opt<ResourceList>;
@@ -39,7 +53,7 @@ export interface NodeStatus {
   readonly conditions?: Opt<readonly Condition[]>;
   readonly addresses?: Opt<readonly { readonly type: string; readonly address: string }[]>;
   readonly daemonEndpoints?: Opt<{ readonly kubeletEndpoint?: Opt<{ readonly Port: number }> }>;
-  readonly nodeInfo?: Opt<Readonly<Record<string, string>>>;
+  readonly nodeInfo?: Opt<NodeSystemInfo>;
   readonly images?: Opt<readonly { readonly names?: Opt<readonly string[]>; readonly sizeBytes?: Opt<number> }[]>;
   readonly volumesAttached?: Opt<readonly { readonly name: string; readonly devicePath: string }[]>;
   readonly volumesInUse?: Opt<readonly string[]>;

@@ -50,8 +50,8 @@ export function isSilent(heartbeats: Map<string, Heartbeat>, node: Node, view: V
   return view.monotonicMs - heartbeat.probeMs > graceMs;
 }
 
-/** Sets the conditions of a silent node to Unknown; undefined when they are already. */
-export function markUnknown(node: Node, view: View): Write | undefined {
+/** Sets the conditions of a silent node to Unknown. */
+export function markUnknown(node: Node, view: View): Write {
   const now = formatTime(view.nowMs);
   const conditions = [...(node.status?.conditions ?? [])];
   const before = readyOf(node);
@@ -70,7 +70,6 @@ export function markUnknown(node: Node, view: View): Write | undefined {
     if (known === undefined) conditions.push(newCondition);
     else conditions[at] = newCondition;
   }
-  if (before?.status === 'Unknown') return undefined;
   const body = { ...node, status: { ...node.status, conditions } };
   const message = `Node ${node.metadata.name} status is now: NodeNotReady`;
   return {

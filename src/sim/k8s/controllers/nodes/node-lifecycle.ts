@@ -3,6 +3,7 @@
  * taints cause evictions (taint-eviction.ts) at the rate that node-zones.ts sets. Models
  * pkg/controller/nodelifecycle/node_lifecycle_controller.go.
  */
+import { goQuote } from '../../../lib/go-quote.ts';
 import { formatTime } from '../../../lib/time/time.ts';
 import type { Node, Taint } from '../../api/types.ts';
 import {
@@ -14,11 +15,13 @@ import {
   type Write,
 } from '../controller.ts';
 import { objectPath } from '../resources.ts';
+import { checkLeases, type LeaseChecks } from './lease-checks.ts';
 import { type Heartbeat, isSilent, markNotReady, markUnknown, readyOf } from './node-health.ts';
 import { takeDueNodes, updateZones, type Zones, zoneNamed, zoneOf } from './node-zones.ts';
 
 interface Own {
   readonly heartbeats: Map<string, Heartbeat>;
+  readonly leaseChecks: LeaseChecks;
   /** Nodes with a RegisteredNode event: name → uid. */
   readonly known: Map<string, string>;
   readonly zones: Zones;
@@ -44,6 +47,7 @@ const OURS: ReadonlySet<string> = new Set([
   UNSCHEDULABLE,
   ...Object.values(NO_SCHEDULE).flatMap((keys) => Object.values(keys)),
 ]);
+const SKIPPING = '"Update health of Node from Controller error, Skipping - no pods will be evicted"';
 const EXCLUDED = 'node.kubernetes.io/exclude-disruption';
 /** Deprecated labels that mirror the current ones. */
 const LABELS = [
@@ -67,7 +71,13 @@ export const nodeLifecycleController = defineController({
     return ready === undefined || ready.status === 'True' ? [] : [POD + key];
   },
   every: { periodMs: 5_000, flag: 'node-monitor-period', keys: () => [MONITOR] },
-  createOwn: (): Own => ({ heartbeats: new Map(), known: new Map(), zones: new Map(), due: new Map() }),
+  createOwn: (): Own => ({
+    heartbeats: new Map(),
+    leaseChecks: { asked: '', doubts: new Map() },
+    known: new Map(),
+    zones: new Map(),
+    due: new Map(),
+  }),
   reconcile(key, view) {
     if (key === MONITOR) return monitor(view);
     if (key.startsWith(EVICT)) return evict(key.slice(EVICT.length), view);
@@ -81,22 +91,32 @@ const NO_NODE: Node = Object.freeze({ apiVersion: 'v1', kind: 'Node', metadata: 
 
 /** Every node-monitor-period. @source monitorNodeHealth */
 function monitor(view: View<Own>): ReconcileResult {
-  const { heartbeats, zones, due } = view.own;
+  const { heartbeats, leaseChecks, zones, due } = view.own;
   const writes: Write[] = [];
   const keys: string[] = [];
   const ready = new Map<string, boolean[]>();
   const nodes = [...view.list('nodes')];
+  const isNewlySilent = (node: Node) => isSilent(heartbeats, node, view) && readyOf(node)?.status !== 'Unknown';
+  const silent = new Set(nodes.filter(isNewlySilent).map(({ metadata }) => metadata.name));
+  const read = checkLeases(leaseChecks, [...silent], view);
+  if (read !== undefined) return { writes: [], read };
   const events = registrationEvents(nodes, view);
+  let error: ReconcileResult['error'];
   for (const node of nodes) {
     const { name, labels } = node.metadata;
     let status = readyOf(node)?.status;
-    if (isSilent(heartbeats, node, view)) {
-      const declared = markUnknown(node, view);
-      if (declared !== undefined) {
-        writes.push({ ...declared, continueOnError: true });
-        if (status === 'True') keys.push(MARK + name);
-        status = 'Unknown';
+    if (silent.has(name)) {
+      const doubt = leaseChecks.doubts.get(name);
+      if (doubt !== undefined) {
+        error ??= {
+          source: 'node_lifecycle_controller.go:741',
+          text: `${SKIPPING} err=${goQuote(doubt)} node="${name}"`,
+        };
+        continue;
       }
+      writes.push({ ...markUnknown(node, view), continueOnError: true });
+      if (status === 'True') keys.push(MARK + name);
+      status = 'Unknown';
     }
     const zone = zoneOf(node);
     if (labels?.[EXCLUDED] === undefined) {
@@ -121,7 +141,7 @@ function monitor(view: View<Own>): ReconcileResult {
   }
   if (disruption === 'left') for (const heartbeat of heartbeats.values()) heartbeat.probeMs = view.monotonicMs;
   for (const [name, zone] of zones) if (zone.waiting.size > 0) keys.push(EVICT + name);
-  return { writes, events, alsoKeys: keys };
+  return { writes, events, error, alsoKeys: keys };
 }
 
 function registrationEvents(nodes: readonly Node[], view: View<Own>): EventSpec[] {

@@ -254,7 +254,7 @@ function multiAttachText(
   const names = others.flatMap(({ spec }) => (users.get(spec.nodeName) ?? []).map(({ metadata }) => metadata.name));
   const why =
     names.length === 0
-      ? "Volume is already exclusively attached to one node and can't be attached to another"
+      ? 'Volume is already exclusively attached to one node, waiting on detach before it can be attached to another node'
       : `Volume is already used by pod(s) ${names.join(', ')}`;
-  return `Multi-Attach error for volume "${volume}" ${why}`;
+  return `Waiting for detach for volume "${volume}" ${why}`;
 }

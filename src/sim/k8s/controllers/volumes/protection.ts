@@ -1,12 +1,13 @@
 /**
  * PVC and PV protection: a claim being deleted stays while a pod uses it, a volume while it is bound. Admission adds the finalizer; these
- * controllers restore it if it is missing, and remove it in the end.
+ * controllers restore it if it is missing, and remove it in the end. That of claims also keeps their condition `Unused`.
  * Models pkg/controller/volume/pvcprotection and pvprotection.
  */
 import { claimNameOf, claimNamesOf, foreignClaim } from '../../api/pods/pod-claims.ts';
 import type { KubeObject, Pod } from '../../api/types.ts';
 import { defineController, NOTHING_TO_DO, type ReconcileResult, type View } from '../controller.ts';
 import { objectPath, type ResourceName } from '../resources.ts';
+import { unusedConditionUpdate } from './unused-condition.ts';
 
 const CLAIM_FINALIZER = 'kubernetes.io/pvc-protection';
 const VOLUME_FINALIZER = 'kubernetes.io/pv-protection';
@@ -17,17 +18,24 @@ export const claimProtectionController = defineController({
   watches: ['persistentvolumeclaims', 'pods'],
   workers: 1,
   keysOf(change, view) {
-    if (change.resource === 'persistentvolumeclaims') return isDue(change.object, CLAIM_FINALIZER) ? [change.key] : [];
+    const needsWork = (key: string, mayBeFreed: boolean) => {
+      const claim = view.get('persistentvolumeclaims', key);
+      if (claim === undefined) return false;
+      return (mayBeFreed && isDue(claim, CLAIM_FINALIZER)) || unusedConditionUpdate(claim, view) !== undefined;
+    };
+    if (change.resource === 'persistentvolumeclaims') return needsWork(change.key, true) ? [change.key] : [];
     const pod = change.object;
-    if (change.type !== 'deleted' && !isShutDown(pod)) return [];
     return claimNamesOf(pod)
       .map((name) => `${pod.metadata.namespace}/${name}`)
-      .filter((key) => isDue(view.get('persistentvolumeclaims', key), CLAIM_FINALIZER));
+      .filter((key) => needsWork(key, change.type === 'deleted' || isShutDown(pod)));
   },
   reconcile(key, view) {
     const claim = view.get('persistentvolumeclaims', key);
     if (claim === undefined) return NOTHING_TO_DO;
-    return protect('persistentvolumeclaims', claim, CLAIM_FINALIZER, isUsed(claim, view));
+    if (isDue(claim, CLAIM_FINALIZER))
+      return protect('persistentvolumeclaims', claim, CLAIM_FINALIZER, isUsed(claim, view));
+    const update = unusedConditionUpdate(claim, view);
+    return update === undefined ? NOTHING_TO_DO : { writes: [update] };
   },
 });
 
@@ -45,8 +53,7 @@ export const volumeProtectionController = defineController({
 });
 
 /** True if the finalizer holds up a deletion, or is missing before one. */
-function isDue(object: KubeObject | undefined, finalizer: string): boolean {
-  if (object === undefined) return false;
+function isDue(object: KubeObject, finalizer: string): boolean {
   const { deletionTimestamp, finalizers = [] } = object.metadata;
   return (deletionTimestamp !== undefined) === finalizers.includes(finalizer);
 }

@@ -28,6 +28,8 @@ import { POD_METRICS_LIST, type PodMetrics, proposeReplicas } from './autoscaler
 
 type Own = Map<string, AutoscalerHistory>;
 
+const DEFAULT_PERIOD_MS = 15_000;
+
 export const horizontalPodAutoscalerController = defineController({
   name: 'horizontal-pod-autoscaler-controller',
   account: 'horizontal-pod-autoscaler',
@@ -36,17 +38,20 @@ export const horizontalPodAutoscalerController = defineController({
   workers: 5,
   workersFlag: 'concurrent-horizontal-pod-autoscaler-syncs',
   createOwn: (): Own => new Map(),
-  // New and changed HPAs also wait for the next periodic sync.
-  keysOf: ({ resource, type, key }, view) => {
-    if (resource === 'horizontalpodautoscalers' && type === 'deleted') view.own.delete(key);
-    return [];
+  backoff: { firstMs: DEFAULT_PERIOD_MS, maxMs: DEFAULT_PERIOD_MS },
+  // A change of the status waits for the next sync, or the controller's own writes would keep it busy.
+  keysOf: ({ resource, type, key, object, old }, view) => {
+    if (resource !== 'horizontalpodautoscalers') return [];
+    if (type === 'deleted') view.own.delete(key);
+    const isNew = type === 'added' || old?.metadata.uid !== object.metadata.uid;
+    return type !== 'deleted' && (isNew || old?.metadata.generation !== object.metadata.generation) ? [key] : [];
   },
-  every: {
-    periodMs: 15_000,
-    flag: 'horizontal-pod-autoscaler-sync-period',
-    keys: (view) => [...view.list('horizontalpodautoscalers')].map(keyOf),
+  reconcile(key, view) {
+    const hpa = view.get('horizontalpodautoscalers', key);
+    if (hpa === undefined) return NOTHING_TO_DO;
+    const periodMs = msOf(view, 'horizontal-pod-autoscaler-sync-period');
+    return { ...autoscale(hpa, view), requeueAfterMs: periodMs > 0 ? periodMs : DEFAULT_PERIOD_MS };
   },
-  reconcile,
 });
 
 const ABLE: NewCondition = {
@@ -56,27 +61,33 @@ const ABLE: NewCondition = {
   message: "the HPA controller was able to get the target's current scale",
 };
 
-function reconcile(key: string, view: View<Own>): ReconcileResult {
-  const hpa = view.get('horizontalpodautoscalers', key);
-  if (hpa === undefined) return NOTHING_TO_DO;
+/** Only an object metric or an external one allows zero replicas. Those always fail here, and a failed metric prevents scaling down. */
+const NOT_SCALED_TO_ZERO: NewCondition = {
+  type: 'ScaledToZero',
+  status: 'False',
+  reason: 'NotScaledToZero',
+  message: 'the HPA controller did not scale the workload to zero',
+};
+
+function autoscale(hpa: HorizontalPodAutoscaler, view: View<Own>): ReconcileResult {
   const about = referenceTo(hpa);
   const target = targetOf(hpa, view);
   if (typeof target === 'string') {
     const message = `the HPA controller was unable to get the target's current scale: ${target}`;
     const event: EventSpec = { about, type: 'Warning', reason: 'FailedGetScale', message: target };
     const failed: NewCondition = { type: 'AbleToScale', status: 'False', reason: 'FailedGetScale', message };
-    return { writes: updateStatus(hpa, {}, [failed], view), events: [event] };
+    return { writes: updateStatus(hpa, undefined, [failed], view), events: [event] };
   }
   const current = target.replicas;
   const { minReplicas = 1, maxReplicas } = hpa.spec;
-  if (current === 0 && minReplicas !== 0) {
+  if (current === 0 && !mayScaleFromZero(hpa)) {
     const message = 'scaling is disabled since the replica count of the target is zero';
     const disabled: NewCondition = { type: 'ScalingActive', status: 'False', reason: 'ScalingDisabled', message };
     return { writes: updateStatus(hpa, { currentReplicas: 0, desiredReplicas: 0 }, [ABLE, disabled], view) };
   }
   if (current > maxReplicas)
     return rescale(hpa, target, current, maxReplicas, `${NUMBER} above Spec.MaxReplicas`, {}, [], view);
-  if (current < (minReplicas ?? 1))
+  if (current > 0 && current < (minReplicas ?? 1))
     return rescale(hpa, target, current, minReplicas ?? 1, `${NUMBER} below Spec.MinReplicas`, {}, [], view);
   const parsed = parseSelector(target.selector);
   if (target.selector === '' || !parsed.ok)
@@ -88,6 +99,12 @@ function reconcile(key: string, view: View<Own>): ReconcileResult {
 }
 
 const NUMBER = 'Current number of replicas';
+
+/** A target that somebody else has scaled to zero stays there. @source shouldComputeMetricsForZeroReplicas */
+function mayScaleFromZero({ spec, status }: HorizontalPodAutoscaler): boolean {
+  if (status?.conditions?.find(({ type }) => type === 'ScaledToZero')?.status !== 'True') return false;
+  return spec.minReplicas !== 0 || (spec.metrics ?? []).some(({ type }) => type === 'Object' || type === 'External');
+}
 
 /** The scale of a custom resource may have no selector, or one that does not parse. */
 function withoutSelector(
@@ -298,12 +315,13 @@ function rescale(
     desiredReplicas: desired,
     lastScaleTime: formatTime(view.nowMs),
   };
-  return { writes: [write, ...updateStatus(hpa, status, [...newConditions, able], view)] };
+  return { writes: [write, ...updateStatus(hpa, status, [...newConditions, able, NOT_SCALED_TO_ZERO], view)] };
 }
 
+/** @param counts  undefined if the target could not be read, so that only the conditions change */
 function updateStatus(
   hpa: HorizontalPodAutoscaler,
-  counts: object,
+  counts: object | undefined,
   newConditions: readonly NewCondition[],
   view: View,
 ): Write[] {
@@ -316,13 +334,11 @@ function updateStatus(
     if (at < 0) conditions.push(next);
     else conditions[at] = next;
   }
-  const { generation } = hpa.metadata;
   const status = {
     desiredReplicas: 0,
     currentMetrics: null,
     ...hpa.status,
-    ...(generation === undefined ? {} : { observedGeneration: generation }),
-    ...counts,
+    ...(counts && { observedGeneration: hpa.metadata.generation ?? 0, ...counts }),
     conditions,
   };
   if (semanticEqual(status, hpa.status)) return [];

@@ -5,6 +5,7 @@
 
 import { semanticEqual } from '../../api/equal.ts';
 import { templateHash } from '../../api/hash.ts';
+import { scaledValue } from '../../api/int-or-percent.ts';
 import { hasEnded } from '../../api/pods/pod-phase.ts';
 import { matchesSelector, selectorOf } from '../../api/selector.ts';
 import type { ControllerRevision, Pod, StatefulSet } from '../../api/types.ts';
@@ -105,9 +106,9 @@ function reconcile(key: string, view: View): ReconcileResult {
   const sync = syncStateOf(set, current, update, claimed.objects, view);
   const events: EventSpec[] = [];
   const writes = set.metadata.deletionTimestamp === undefined ? nextSteps(sync, events) : [];
-  const status = statusOf(sync);
-  // Conditions come from other clients, and alone are no reason for an update.
-  const statusWrites = semanticEqual(status, { ...set.status, conditions: undefined }) ? [] : [statusPut(set, status)];
+  // Conditions come from other clients, and stay.
+  const status = { ...statusOf(sync), conditions: set.status?.conditions };
+  const statusWrites = semanticEqual(status, set.status) ? [] : [statusPut(set, status)];
   const used = new Set(claimed.objects.map((pod) => pod.metadata.labels?.[REVISION_LABEL]));
   const unused = history.old.filter((revision) => revision !== current && !used.has(revision.metadata.name));
   statusWrites.push(...truncate(unused, set.spec.revisionHistoryLimit ?? 10));
@@ -163,11 +164,9 @@ function nextSteps(sync: SyncState, events: EventSpec[]): Write[] {
     if (updates.length > 0) events.push(...conflictsOf(set, ordinal, view));
     writes.push(...updates);
   }
-  if (replicas.some((pod) => pod === undefined)) return writes;
+  if (!replicas.every((pod) => pod !== undefined)) return writes;
   for (const pod of condemned) writes.push(...retainClaims(set, pod, ordinalOf(set, pod) ?? 0, view));
-  const firstUnhealthy = [...replicas, ...[...condemned].reverse()].find(
-    (pod) => pod !== undefined && !isHealthy(sync, pod),
-  );
+  const firstUnhealthy = [...replicas, ...[...condemned].reverse()].find((pod) => !isHealthy(sync, pod));
   for (const pod of condemned) {
     if (pod.metadata.deletionTimestamp !== undefined) {
       if (inOrder) return writes;
@@ -178,7 +177,7 @@ function nextSteps(sync: SyncState, events: EventSpec[]): Write[] {
     if (inOrder) return writes;
   }
   if (condemned.some(({ metadata }) => metadata.deletionTimestamp === undefined)) return writes;
-  return [...writes, ...rollOut(sync)];
+  return [...writes, ...rollOut(sync, replicas)];
 }
 
 /** Creates a pod, unless its old claims have yet to be deleted. */
@@ -194,19 +193,25 @@ function createReplica(sync: SyncState, ordinal: number, events: EventSpec[]): W
   return createPod(set, revisionFor(sync, ordinal), ordinal, view);
 }
 
-/** Rolling update from the last ordinal down to the partition; each replacement must be available before the next pod is deleted. */
-function rollOut(sync: SyncState): Write[] {
-  const { set, replicas, update } = sync;
-  const { updateStrategy } = set.spec;
-  if (updateStrategy?.type === 'OnDelete') return [];
-  for (let i = replicas.length - 1; i >= (updateStrategy?.rollingUpdate?.partition ?? 0); i--) {
-    const pod = replicas[i];
-    if (pod === undefined) return [];
-    if (revisionName(pod) !== update.metadata.name && pod.metadata.deletionTimestamp === undefined)
-      return [deletePod(set, pod)];
-    if (!isHealthy(sync, pod)) return [];
-  }
-  return [];
+/**
+ * Rolling update from the last ordinal down to the partition, with at most `maxUnavailable` pods unavailable. Outdated pods that are
+ * unavailable anyway go first, and all at once. With OrderedReady there are none, because the update begins only when all pods are available.
+ * @source updateStatefulSetAfterInvariantEstablished
+ */
+function rollOut(sync: SyncState, pods: readonly Pod[]): Write[] {
+  const { set, update } = sync;
+  const { type, rollingUpdate } = set.spec.updateStrategy ?? {};
+  if (type === 'OnDelete') return [];
+  const outdated = pods
+    .slice(rollingUpdate?.partition ?? 0)
+    .filter((pod) => revisionName(pod) !== update.metadata.name && pod.metadata.deletionTimestamp === undefined)
+    .filter((pod) => !hasEnded(pod))
+    .reverse();
+  const maxUnavailable = Math.max(1, scaledValue(rollingUpdate?.maxUnavailable ?? 1, pods.length, false) ?? 1);
+  const spare = Math.max(0, maxUnavailable - pods.filter((pod) => !isHealthy(sync, pod)).length);
+  const unavailable = outdated.filter((pod) => !isHealthy(sync, pod));
+  const available = outdated.filter((pod) => isHealthy(sync, pod));
+  return [...unavailable, ...available.slice(0, spare)].map((pod) => deletePod(set, pod));
 }
 
 /** Pods below the partition are recreated from their current revision, not the update revision. */
@@ -251,7 +256,7 @@ function statusOf({
   }
   const wanted = set.spec.replicas ?? 1;
   let currentRevision = current.metadata.name;
-  if (set.spec.updateStrategy?.type !== 'OnDelete' && updates === wanted && ready === wanted && count === wanted) {
+  if (updates === wanted && ready === wanted && count === wanted) {
     currents = updates;
     currentRevision = update.metadata.name;
   }

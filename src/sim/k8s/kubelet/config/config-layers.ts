@@ -45,7 +45,7 @@ const WITHOUT_FILE: JsonObject = {
 };
 const FILE_NAMES = ['staticPodPath', 'tlsCertFile', 'tlsPrivateKeyFile', 'authentication.x509.clientCAFile'];
 /** Fields for which 0 is a value of its own. */
-const MAY_BE_ZERO = /^(healthzPort|imageGC(High|Low)ThresholdPercent|nodeStatusMaxImages|kubeAPIQPS)$/;
+const MAY_BE_ZERO = /^(healthzPort|imageGC(High|Low)ThresholdPercent|nodeStatusMaxImages|kubeAPIQPS|eventRecordQPS)$/;
 const LOGGING = {
   format: 'text',
   flushFrequency: '5s',

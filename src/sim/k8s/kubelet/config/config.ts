@@ -44,6 +44,9 @@ export interface KubeletConfig {
   readonly podsPerCore: number;
   readonly apiQps: number;
   readonly apiBurst: number;
+  /** 0: no limit. */
+  readonly eventQps: number;
+  readonly eventBurst: number;
   readonly nodeLabels: Readonly<Record<string, string>>;
   readonly taints: readonly Taint[];
   /** `--cloud-provider=external`: a cloud controller manager initializes the node. */
@@ -102,12 +105,19 @@ export type ConfigResult =
   | {
       readonly ok: true;
       readonly config: KubeletConfig;
+      /** The fields, with their defaults. */
+      readonly effective: JsonObject;
       /** `Flag --x has been deprecated, …` */
       readonly deprecations: readonly string[];
       readonly complaints: readonly string[];
       readonly unsimulated: readonly string[];
     }
-  | { readonly ok: false; readonly error: string };
+  | {
+      readonly ok: false;
+      readonly error: string;
+      /** Set if the fields could be read, but are invalid. */
+      readonly effective?: JsonObject;
+    };
 
 const DEPRECATED =
   "This parameter should be set via the config file specified by the Kubelet's --config flag. See https://kubernetes.io/docs/tasks/administer-cluster/kubelet-config-file/ for more information.";
@@ -132,16 +142,20 @@ export function readConfig(args: readonly string[], io: Machine): ConfigResult {
   const problem = configProblem(effective);
   if (problem !== undefined) {
     const path = flagText(flags, 'config');
-    return { ok: false, error: `failed to validate kubelet configuration, error: ${problem}, path: ${path}` };
+    return {
+      ok: false,
+      error: `failed to validate kubelet configuration, error: ${problem}, path: ${path}`,
+      effective,
+    };
   }
   const eviction = startProblem(effective, flagText(flags, 'cloud-provider')) ?? readThresholds(effective);
-  if (typeof eviction === 'string') return { ok: false, error: `failed to run Kubelet: ${eviction}` };
+  if (typeof eviction === 'string') return { ok: false, error: `failed to run Kubelet: ${eviction}`, effective };
   const deprecations = [...flags.set]
     .filter((name) => hasField(name) && name !== 'seccomp-default')
     .map((name) => `Flag --${name} has been deprecated, ${DEPRECATED}`);
   const config = configOf(flags, effective, eviction.thresholds, io);
   const unsimulated = [...layers.unsimulated, ...gates, ...eviction.unsimulated];
-  return { ok: true, config, deprecations, complaints, unsimulated };
+  return { ok: true, config, effective, deprecations, complaints, unsimulated };
 }
 
 function configOf(
@@ -183,6 +197,8 @@ function configOf(
     podsPerCore: integer(fields, 'podsPerCore'),
     apiQps: integer(fields, 'kubeAPIQPS') || CLIENT_GO_QPS,
     apiBurst: integer(fields, 'kubeAPIBurst'),
+    eventQps: integer(fields, 'eventRecordQPS'),
+    eventBurst: integer(fields, 'eventBurst'),
     nodeLabels: Object.fromEntries(flagList(flags, 'node-labels').map((pair) => pair.split('=', 2))),
     taints: objects(fields, 'registerWithTaints').map(taintOf),
     isInCloud: flagText(flags, 'cloud-provider') === 'external',

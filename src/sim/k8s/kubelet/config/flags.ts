@@ -33,6 +33,7 @@ export const KUBELET_SETTINGS: Support = {
     --minimum-image-ttl-duration|imageMinimumGCAge:duration=2m0s imageMaximumGCAge:duration=0s
     --image-gc-high-threshold|imageGCHighThresholdPercent:int=85 --image-gc-low-threshold|imageGCLowThresholdPercent:int=80
     --max-pods|maxPods:int=110 --pods-per-core|podsPerCore:int --kube-api-qps|kubeAPIQPS:int=50 --kube-api-burst|kubeAPIBurst:int=100
+    --event-qps|eventRecordQPS:int=50 --event-burst|eventBurst:int=100
     --serialize-image-pulls|serializeImagePulls:bool=true maxParallelImagePulls:int
     --eviction-hard|evictionHard:thresholds=imagefs.available<15%,imagefs.inodesFree<5%,memory.available<100Mi,nodefs.available<10%,nodefs.inodesFree<5%
     --eviction-soft|evictionSoft:thresholds --eviction-soft-grace-period|evictionSoftGracePeriod:map
@@ -49,7 +50,7 @@ export const KUBELET_SETTINGS: Support = {
     [FEW_METRICS]: 'showHiddenMetricsForVersion',
     [NO_SOCKETS]:
       '--kube-api-content-type|contentType=application/vnd.kubernetes.protobuf --max-open-files|maxOpenFiles:int=1000000',
-    [ONLY_TUNING]: `--event-qps|eventRecordQPS:int=50 --event-burst|eventBurst:int=100 --volume-stats-agg-period|volumeStatsAggPeriod:duration=1m0s
+    [ONLY_TUNING]: `--volume-stats-agg-period|volumeStatsAggPeriod:duration=1m0s
       --cpu-manager-reconcile-period|cpuManagerReconcilePeriod:duration=10s containerLogMaxWorkers:int=1 containerLogMonitorInterval:duration=10s
       --kernel-memcg-notification|kernelMemcgNotification:bool --housekeeping-interval:duration`,
     [ONLY_CONTAINERS_ARE_KILLED]: '--oom-score-adj|oomScoreAdj:int=-999',

@@ -7,7 +7,8 @@ import type { Container } from '../../api/types.ts';
 import type { KubeletMemory } from '../memory.ts';
 import { sendToContainer } from '../pods/run-pod-chart.ts';
 import { type ContainerWorker, containerSpec, type PodWorker } from '../pods/worker.ts';
-import { recordContainerEvent } from '../record.ts';
+import { recordContainerEvent, recordPodEvent } from '../record.ts';
+import { pullSecrets } from '../volumes/volumes.ts';
 import {
   ensureImages,
   imagePresent,
@@ -99,12 +100,22 @@ function pullFailed(
   const text = error.replace(/^rpc error: code = Unknown desc = /, '');
   const message = `Failed to pull image "${wanted.image}": ${text}`;
   recordImageEvent(me, io, pod, container, wanted, 'Warning', 'Failed', message);
+  reportPullSecrets(me, io, pod);
   const nowMs = io.wallMs();
   const isFresh = container.pullBackOffMs === 0 || nowMs - container.pullBackOffAtMs > 2 * MAX_BACK_OFF_MS;
   container.pullBackOffMs = isFresh ? FIRST_BACK_OFF_MS : Math.min(container.pullBackOffMs * 2, MAX_BACK_OFF_MS);
   container.pullBackOffAtMs = nowMs;
   container.pullError = `ErrImagePull: ${text}`;
   sendToContainer(me, io, pod, container, { type: 'IMAGE_FAILED', reason: 'ErrImagePull', message: text });
+}
+
+/** Missing pull secrets matter only once a pull has failed, because the image may be public. */
+function reportPullSecrets(me: KubeletMemory, io: Io, pod: PodWorker): void {
+  const missing = pullSecrets(pod.pod).filter((name) => typeof pod.objects.get(name) !== 'object');
+  if (missing.length === 0) return;
+  const names = missing.map((name) => name.slice('secret/'.length)).join(', ');
+  const message = `Unable to retrieve some image pull secrets (${names}); attempting to pull the image may not succeed.`;
+  recordPodEvent(me, io, pod, 'Warning', 'FailedToRetrieveImagePullSecret', message);
 }
 
 function duration(us: number): string {

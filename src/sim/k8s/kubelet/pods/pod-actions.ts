@@ -57,7 +57,6 @@ export function runSandbox(context: PodContext): void {
     pod.next.push({ type: 'SANDBOX_READY' });
     return;
   }
-  reportPullSecrets(context);
   const network = me.runtimeConditions.find(({ type }) => type === 'NetworkReady');
   if (pod.pod.spec.hostNetwork !== true && network?.status === false) {
     const why = `container runtime network not ready: NetworkReady=false reason:${network.reason} message:${network.message}`;
@@ -93,15 +92,6 @@ function sandboxProblem({ me, io, pod }: PodContext, config: KubeletConfig): str
   // A dump may lack the RuntimeClass that its pods name, and a standalone kubelet looks up none.
   const missingClass = me.copy === undefined && config.kubeconfig !== '' ? runtimeClassProblem(pod) : undefined;
   return hostnameProblem(pod.pod, config) ?? missingClass ?? sysctlValueProblem(pod.pod);
-}
-
-/** Missing pull secrets are only a warning, because the image may be public. */
-function reportPullSecrets({ me, io, pod }: PodContext): void {
-  const missing = pullSecrets(pod.pod).filter((name) => typeof pod.objects.get(name) !== 'object');
-  if (missing.length === 0) return;
-  const names = missing.map((name) => name.slice('secret/'.length)).join(', ');
-  const message = `Unable to retrieve some image pull secrets (${names}); attempting to pull the image may not succeed.`;
-  recordPodEvent(me, io, pod, 'Warning', 'FailedToRetrieveImagePullSecret', message);
 }
 
 export function sandboxReady(me: KubeletMemory, io: Io, pod: PodWorker): void {

@@ -290,10 +290,7 @@ function conditionsOf(
   );
   const containersReady = containersReadyCondition(worker, statuses, phase);
   const own: ConditionWithoutTimes[] = [
-    {
-      type: 'PodReadyToStartContainers',
-      status: worker.sandboxId === '' || worker.state === 'Terminated' ? 'False' : 'True',
-    },
+    sandboxCondition(worker),
     initializedCondition(worker, statuses, phase, old),
     readyCondition(pod, containersReady, foreign),
     containersReady,
@@ -317,6 +314,14 @@ function conditionsOf(
       };
     }),
   ];
+}
+
+/** @source pkg/kubelet/status/generate.go GeneratePodReadyToStartContainersCondition */
+function sandboxCondition({ sandboxId, oldSandboxes, state }: PodWorker): ConditionWithoutTimes {
+  const type = 'PodReadyToStartContainers';
+  if (sandboxId !== '' && state !== 'Terminated') return { type, status: 'True' };
+  const message = sandboxId === '' && oldSandboxes.length === 0 ? 'no pod sandbox exists' : 'pod sandbox is not ready';
+  return { type, status: 'False', reason: 'PodSandboxNotReady', message };
 }
 
 function containersReadyCondition(

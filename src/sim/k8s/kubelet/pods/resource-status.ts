@@ -30,9 +30,12 @@ export function podResources(
   const { memory } = requests;
   const ownRequests = { ...(memory !== undefined && { memory }), ...spec.resources?.requests };
   const limits = { ...cgroup, memoryLimitBytes: wholePages(cgroup.memoryLimitBytes) };
+  const weight = sliceWeight(cgroup.cpuRequestMillis);
+  // The pod's own request is shown as it is if it gives that weight.
+  const isOwnWeight = weight === sliceWeight(cpuMillicores(spec.resources?.requests?.['cpu']));
   const resources = requirements(
     withLimits(spec.resources?.limits ?? {}, limits),
-    withCpu(ownRequests, millisOfWeight(sliceWeight(cgroup.cpuRequestMillis)), MIN_REQUEST_MILLIS),
+    isOwnWeight ? ownRequests : withCpu(ownRequests, millisOfWeight(weight), MIN_REQUEST_MILLIS),
   );
   return { ...allocated, resources };
 }

@@ -5,7 +5,7 @@ import type { Pod } from '../../api/types.ts';
 /** They cannot affect other pods or the node. */
 const SAFE = [
   'kernel.shm_rmid_forced',
-  ...'ip_local_port_range ip_local_reserved_ports ip_unprivileged_port_start ping_group_range tcp_fin_timeout tcp_keepalive_intvl tcp_keepalive_probes tcp_keepalive_time tcp_rmem tcp_syncookies tcp_wmem'
+  ...'ip_local_port_range ip_local_reserved_ports ip_unprivileged_port_start ping_group_range tcp_fin_timeout tcp_keepalive_intvl tcp_keepalive_probes tcp_keepalive_time tcp_notsent_lowat tcp_rmem tcp_slow_start_after_idle tcp_syncookies tcp_wmem'
     .split(' ')
     .map((name) => `net.ipv4.${name}`),
 ];

@@ -1,6 +1,7 @@
 /** Enlarges the file systems of CSI volumes that have grown, when they are mounted and while pods use them. @source pkg/volume/util/operationexecutor/node_expander.go */
 
 import type { Io } from '../../../kernel/io.ts';
+import { conditionsBesideResizing } from '../../api/claim-conditions.ts';
 import { csiSourceOf } from '../../api/protocols/csi.ts';
 import { quantityValue } from '../../api/quantity.ts';
 import type { ResourceList } from '../../api/types.ts';
@@ -41,7 +42,7 @@ export function* grow(
   yield* api({
     method: 'PATCH',
     path: `/api/v1/namespaces/${namespace}/persistentvolumeclaims/${name}/status`,
-    body: { status: { capacity: { storage }, conditions: null } },
+    body: { status: { capacity: { storage }, conditions: conditionsBesideResizing(claim) } },
     contentType: 'application/merge-patch+json',
   });
 }

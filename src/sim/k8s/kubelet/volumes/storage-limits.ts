@@ -80,7 +80,8 @@ function excess(io: Io, worker: PodWorker, use: StorageUse): string | undefined 
   const limit = podLimits(spec)[STORAGE];
   if (limit !== undefined && total > limit)
     return `Pod ephemeral local storage usage exceeds the total limit of containers ${formatBytes(limit)}. `;
-  for (const { name, resources } of spec.containers) {
+  const sidecars = (spec.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always');
+  for (const { name, resources } of [...spec.containers, ...sidecars]) {
     const own = resources?.limits?.[STORAGE];
     if (own !== undefined && (use.containers.get(name) ?? 0) > quantityValue(own))
       return `Container ${name} exceeded its local ephemeral storage limit "${canonicalQuantity(own)}". `;

@@ -38,7 +38,8 @@ export function defaultPreemption(args: DefaultPreemptionArgs): Plugin {
         return { nominatedNode: '', victims: [], status: unschedulable(`preemption: ${message}`) };
       }
       const best = pickCandidate(candidates);
-      return { nominatedNode: best.node, victims: best.victims };
+      const message = `preemption: found a potential placement for pod on node ${best.node}, preempting ${best.victims.length} victims`;
+      return { nominatedNode: best.node, victims: best.victims, message };
     },
     events: [{ kind: 'Pod', actions: ['Delete'], hint: () => 'Skip' }],
   };

@@ -8,7 +8,7 @@ import { MAX_NODE_SCORE, type Plugin } from '../framework.ts';
 
 const MEBIBYTE = 1024 * 1024;
 const MIN_BYTES = 23 * MEBIBYTE;
-const MAX_BYTES_PER_CONTAINER = 1000 * MEBIBYTE;
+const MAX_BYTES_PER_IMAGE = 1000 * MEBIBYTE;
 
 export const imageLocality: Plugin<undefined, readonly ImageState[]> = {
   name: 'ImageLocality',
@@ -34,7 +34,8 @@ export const imageLocality: Plugin<undefined, readonly ImageState[]> = {
     }
     if (sum <= MIN_BYTES) return 0;
     const { spec } = pod.pod;
-    const most = MAX_BYTES_PER_CONTAINER * ((spec.initContainers?.length ?? 0) + (spec.containers?.length ?? 0));
+    const volumes = (spec.volumes ?? []).filter((volume) => isImageSource(volume['image'])).length;
+    const most = MAX_BYTES_PER_IMAGE * ((spec.initContainers?.length ?? 0) + (spec.containers?.length ?? 0) + volumes);
     return Math.trunc((MAX_NODE_SCORE * (Math.min(sum, most) - MIN_BYTES)) / (most - MIN_BYTES));
   },
 };

@@ -73,12 +73,12 @@ describe('a volume', () => {
   });
 
   it.each<[KubeObject[], string]>([
-    [[], "is already exclusively attached to one node and can't be attached to another"],
+    [[], 'is already exclusively attached to one node, waiting on detach before it can be attached to another node'],
     [[pod('b', mounting('data'), onNode('node-2'))], 'is already used by pod(s) b'],
   ])('tells a pod once why it must wait (%#)', (others, why) => {
     const controller = start([user(), elsewhere, ...others]);
     expect(controller.sync('pv').events).toEqual([
-      `Warning FailedAttachVolume Multi-Attach error for volume "pv" Volume ${why}`,
+      `Warning FailedAttachVolume Waiting for detach for volume "pv" Volume ${why}`,
     ]);
     expect(controller.sync('pv').events).toEqual([]);
   });

@@ -1,14 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { answer, bench, conditionsIn, refusal, type Settings } from './bench.ts';
+import { answer, bench, type Change, conditionsIn, queued, refusal, type Settings } from './bench.ts';
 import {
   ago,
   condition,
   conditions,
   DELETING,
+  meta,
   NOW,
   OTHER_APP,
   object,
   type Patch,
+  patched,
   phase,
   pod,
   spec,
@@ -241,4 +243,49 @@ describe('an autoscaler', () => {
     });
     expect(sizes).toEqual([3, 4]);
   });
+});
+
+describe('an autoscaler is evaluated', () => {
+  const NAME = 'horizontal-pod-autoscaler';
+  it.each<[string, number | undefined, Change, boolean]>([
+    ['at once when it is new', 1, 'added', true],
+    ['at once when its spec changes', 1, meta({ generation: 2 }), true],
+    ['at once when it gets its first generation', undefined, meta({ generation: 1 }), true],
+    ['not for a change of its status', 1, status({ currentReplicas: 2 }), false],
+    ['not when it is deleted', 1, 'deleted', false],
+  ])('%s', (_, generation, change, isQueued) => {
+    expect(queued(NAME, [], hpa(meta({ generation })), change)).toHaveLength(Number(isQueued));
+  });
+
+  it('again after the sync period', () => {
+    const period = (...flags: string[]) => start({}, [50], { flags }).sync().againSeconds;
+    expect([period(), period('--horizontal-pod-autoscaler-sync-period=1m')]).toEqual([15, 60]);
+  });
+
+  it.each([
+    [3, 3],
+    [undefined, 0],
+  ])('with the generation %s, and reports %s', (generation, observedGeneration) => {
+    expect(start(meta({ generation }), [50]).sync().status).toMatchObject({ observedGeneration });
+  });
+});
+
+it.each<[string, Patch, Load[], string[]]>([
+  ['is set by a rescale', {}, [100], ['ScalingActive True ValidMetricFound', 'ScaledToZero False NotScaledToZero']],
+  ['is not set otherwise', {}, [50], ['ScalingActive True ValidMetricFound']],
+  [
+    'is needed to scale from zero',
+    spec({ minReplicas: 0, metrics: [other('External')] }),
+    [],
+    ['ScalingActive False ScalingDisabled'],
+  ],
+  [
+    'lets the metrics decide at zero',
+    patched(spec({ minReplicas: 0, metrics: [other('External')] }), conditions(condition('ScaledToZero'))),
+    [],
+    ['ScaledToZero True', 'ScalingActive False FailedGetExternalMetric'],
+  ],
+])('the condition ScaledToZero %s', (_, patch, loads, expected) => {
+  const all = conditionsIn(start(patch, loads).sync().status);
+  expect(all.filter((text) => /^(ScalingActive|ScaledToZero)/.test(text))).toEqual(expected);
 });

@@ -88,6 +88,9 @@ export function bench(name: string, objects: readonly KubeObject[], settings: Se
       machine.now += seconds * 1_000_000;
     },
     sync: (key = 'default/web') => outcomeOf(controller.reconcile(key, view)),
+    /** Reconciles again, with the reply to the read of the last reconcile. */
+    resume: (key: string, reply: ApiReply) =>
+      outcomeOf(controller.reconcile(key, viewOf(me, io, controller, '', reply))),
     periodicKeys: () => controller.every?.keys(view) ?? [],
     delayMs: (resource: ResourceName, key = 'default/web') => controller.delayMs?.(resource, key, view),
   };

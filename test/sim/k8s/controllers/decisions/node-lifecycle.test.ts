@@ -1,12 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import type { KubeObject, Node } from '../../../../../src/sim/k8s/api/types.ts';
-import { bench, sync } from './bench.ts';
+import type { ApiReply } from '../../../../../src/sim/k8s/client/api-client.ts';
+import { answer, bench, refusal, sync } from './bench.ts';
 import {
   condition,
   conditions,
   labelled,
+  meta,
   node,
   OTHER_APP,
+  object,
   type Patch,
   pod,
   spec,
@@ -86,4 +89,36 @@ it('a node is announced once when it comes and once when it goes', () => {
   expect([reasons(), reasons()]).toEqual([['RegisteredNode'], []]);
   controller.remove(node('a'));
   expect([reasons(), reasons()]).toEqual([['RemovingNode'], []]);
+});
+
+describe('before a silent node is marked, its Lease is read', () => {
+  const lease = (resourceVersion: string) =>
+    object('Lease', 'a', meta({ namespace: 'kube-node-lease', resourceVersion }));
+  function afterSilence(...nodes: KubeObject[]) {
+    const controller = bench(NAME, [lease('1'), ...nodes]);
+    controller.sync('(monitor)');
+    controller.wait(60);
+    return controller;
+  }
+
+  it.each<[string, ApiReply, string | undefined]>([
+    ['is the cached one', answer(lease('1')), undefined],
+    ['does not exist', refusal(404), undefined],
+    ['is newer than the cached one', answer(lease('7')), 'read version: 1 is not as new as written version: 7'],
+    ['cannot be read', refusal(403), 'error looking up lease to verify node a: no'],
+  ])('and %s', (_, reply, error) => {
+    const controller = afterSilence(node('a'));
+    expect(controller.sync('(monitor)').result.read?.path).toMatch(/kube-node-lease\/leases\/a$/);
+    const { writes, result } = controller.resume('(monitor)', reply);
+    expect(writes).toEqual(error === undefined ? ['PUT nodes/a/status'] : []);
+    expect(result.error?.text).toEqual(error && expect.stringContaining(error));
+  });
+
+  it('for each node that is not marked yet', () => {
+    const controller = afterSilence(node('a'), node('b', ready('Unknown')), node('c'));
+    controller.sync('(monitor)');
+    expect(controller.resume('(monitor)', refusal(500)).result.read?.path).toMatch(/leases\/c$/);
+    expect(controller.resume('(monitor)', refusal(404)).writes).toEqual(['PUT nodes/c/status']);
+    expect(controller.sync('(monitor)').result.read?.path).toMatch(/leases\/a$/);
+  });
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { KubeObject, Pod } from '../../../../../src/sim/k8s/api/types.ts';
-import { type Change, queued, sync } from './bench.ts';
+import { type Change, conditionsIn, queued, sync } from './bench.ts';
 import {
   condition,
   conditions,
@@ -36,7 +36,9 @@ const OLD = labelled({ 'controller-revision-hash': 'web-v1' });
 const PARALLEL = spec({ podManagementPolicy: 'Parallel' });
 const ON_DELETE = spec({ updateStrategy: { type: 'OnDelete' } });
 const partition = (value: number) => spec({ updateStrategy: { rollingUpdate: { partition: value } } });
+const allowing = (maxUnavailable: number | string) => spec({ updateStrategy: { rollingUpdate: { maxUnavailable } } });
 const startingAt = (start: number) => spec({ ordinals: { start } });
+const outdated = (...ordinals: number[]) => ordinals.map((ordinal) => member(ordinal, OLD));
 const run = (owner: KubeObject, ...others: KubeObject[]) =>
   sync('statefulset', [owner, revision(owner, 'v1', 1), revision(owner, 'v2', 2), ...others]);
 /** `+1` creates the pod web-1, and `-1` deletes it. */
@@ -76,6 +78,38 @@ describe('a StatefulSet', () => {
     ['updates nothing below the partition', set(2, partition(1)), [member(0, OLD), member(1)], '', ''],
     ['waits for an updated pod to be ready', set(2), [member(0, OLD), member(1, UNREADY)], '', ''],
     ['waits for an outdated pod to terminate', set(2), [member(0, OLD), member(1, OLD, DELETING)], '', ''],
+    ['updates maxUnavailable pods at once', set(3, allowing(2)), outdated(0, 1, 2), '-2 -1', '-2 -1'],
+    ['rounds a percentage down', set(3, allowing('99%')), outdated(0, 1, 2), '-2 -1', '-2 -1'],
+    ['updates one pod although the percentage is less', set(3, allowing('10%')), outdated(0, 1, 2), '-2', '-2'],
+    ['stops at the partition with more to spare', set(3, allowing(3), partition(2)), outdated(0, 1, 2), '-2', '-2'],
+    [
+      'with one of two unavailable pods to spare',
+      set(3, allowing(2)),
+      [...outdated(0, 1), member(2, UNREADY)],
+      '',
+      '-1',
+    ],
+    [
+      'counts an unavailable pod below the partition',
+      set(2, partition(1)),
+      [member(0, OLD, UNREADY), member(1, OLD)],
+      '',
+      '',
+    ],
+    [
+      'with outdated pods that are unavailable',
+      set(3),
+      [member(0, OLD, UNREADY), member(1, OLD, UNREADY), member(2, OLD)],
+      '',
+      '-1 -0',
+    ],
+    [
+      'deletes a finished outdated pod only once',
+      set(2),
+      [member(0, OLD, phase('Failed')), member(1, OLD)],
+      '-0',
+      '-0',
+    ],
     ['updates nothing with OnDelete', set(1, ON_DELETE), [member(0, OLD)], '', ''],
     ['does nothing while it is being deleted', set(2, DELETING), [], '', ''],
     ['ignores its pod without an ordinal', set(0), [pod('web-x', ownedBy(set(0)))], '', ''],
@@ -101,6 +135,10 @@ describe('a StatefulSet', () => {
   it('creates a limited number of pods at a time, and still counts those beyond them', () => {
     const { actions, status: next } = run(set(1e9, PARALLEL), member(9_999));
     expect([actions.length, next?.['replicas']]).toEqual([501, 1]);
+  });
+
+  it("keeps other clients' conditions in its status", () => {
+    expect(conditionsIn(run(set(1, conditions(condition('Custom')))).status)).toEqual(['Custom True']);
   });
 
   it('restores the labels that identify a pod', () => {
@@ -141,7 +179,7 @@ describe('a StatefulSet', () => {
     ['not while one is outdated', set(1), [member(0, OLD)], 'web-v1'],
     ['not while one is not ready', set(1), [member(0, UNREADY)], 'web-v1'],
     ['not while a surplus pod exists', set(1), [member(0), member(1, OLD, UNREADY)], 'web-v1'],
-    ['not with OnDelete', set(1, ON_DELETE), [member(0)], 'web-v1'],
+    ['also with OnDelete', set(1, ON_DELETE), [member(0)], 'web-v2'],
   ])('completes an update %s', (_, owner, pods, currentRevision) => {
     expect(run(owner, ...pods).status).toMatchObject({ currentRevision });
   });

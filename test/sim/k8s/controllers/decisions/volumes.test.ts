@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { KubeObject } from '../../../../../src/sim/k8s/api/types.ts';
-import { bench, type Change, queued, startsOn, sync } from './bench.ts';
+import { bench, type Change, conditionsIn, queued, startsOn, sync } from './bench.ts';
 import {
   annotated,
+  condition,
+  conditions,
   created,
   DELETING,
   finalized,
@@ -193,6 +195,40 @@ describe('the protection finalizer', () => {
   ])('of a deleted volume that is %s becomes %j', (name, finalizers) => {
     const given = volume(DELETING, finalized('kubernetes.io/pv-protection'), phase(name));
     expect(sync('persistentvolume-protection', [given]).body?.metadata.finalizers).toEqual(finalizers);
+  });
+});
+
+describe('the condition Unused of a claim', () => {
+  const NAME = 'persistentvolumeclaim-protection';
+  const BOUND = patched(finalized('kubernetes.io/pvc-protection'), phase('Bound'));
+  const [USED, UNUSED] = ['Unused False PodUsingPVC', 'Unused True NoPodsUsingPVC'];
+  const known = (value: string) => conditions(condition('Unused', value), condition('Resizing'));
+  const user = (...patches: Patch[]) => pod('a', mounting('data'), ...patches);
+  const inState = (state: object) => status({ containerStatuses: [{ name: 'main', state }] });
+  it.each<[string, KubeObject[], string[]]>([
+    ['is true without pods', [claim(BOUND)], [UNUSED]],
+    ['is false for an unscheduled pod', [claim(BOUND), user(onNode(undefined), phase('Pending'))], [USED]],
+    ['is true for a finished pod', [claim(BOUND), user(phase('Succeeded'))], [UNUSED]],
+    ['is false while a deleted pod runs', [claim(BOUND), user(DELETING, inState({ running: {} }))], [USED]],
+    ['is true once it has stopped', [claim(BOUND), user(DELETING, inState({ terminated: {} }))], [UNUSED]],
+    ['is false for an ephemeral volume', [ephemeral(BOUND), pod('a', EPHEMERAL)], [USED]],
+    ['is true for a claim that only has its name', [ephemeral(BOUND, ORPHANED), pod('a', EPHEMERAL)], [UNUSED]],
+    ['changes in its place', [claim(BOUND, known('True')), user()], [USED, 'Resizing True']],
+    ['is not written again', [claim(BOUND, known('True'))], []],
+    ['is not set before the claim is bound', [claim(BOUND, phase('Pending'))], []],
+    ['is not set on a deleted claim', [claim(BOUND, DELETING), user()], []],
+  ])('%s', (_, objects, expected) => {
+    expect(conditionsIn(sync(NAME, objects).status)).toEqual(expected);
+  });
+
+  it('is looked at when the claim is bound, and when its first pod comes or its last one goes', () => {
+    const keys = [
+      queued(NAME, [], claim(BOUND, phase('Pending')), phase('Bound')),
+      queued(NAME, [claim(BOUND, known('True'))], user(), 'added'),
+      queued(NAME, [claim(BOUND, known('False'))], user(), 'deleted'),
+      queued(NAME, [claim(BOUND, known('False'))], user(), OTHER_APP),
+    ];
+    expect(keys.map(({ length }) => length)).toEqual([1, 1, 1, 0]);
   });
 });
 
