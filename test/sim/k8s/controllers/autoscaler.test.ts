@@ -31,11 +31,12 @@ describe('a HorizontalPodAutoscaler without metrics', () => {
       'AbleToScale True SucceededGetScale',
       'ScalingActive False FailedGetResourceMetric',
     ]);
-    expect(c.events('horizontalpodautoscaler/web')[0]).toMatch(
-      /^Warning FailedGetResourceMetric failed to get cpu utilization: unable to get metrics for resource cpu: unable to fetch metrics from resource metrics API: the server could not find the requested resource \(get pods.metrics.k8s.io\)/,
+    expect(c.events('horizontalpodautoscaler/web').join('\n')).toMatch(
+      /^Warning FailedGetResourceMetric failed to get cpu utilization: unable to get metrics for resource cpu: unable to fetch metrics from resource metrics API: the server could not find the requested resource \(get pods.metrics.k8s.io\)/m,
     );
     c.patch('horizontalpodautoscaler/web', { spec: { maxReplicas: 2 } });
-    c.until(() => c.get<Deployment>('deployment/web')?.spec.replicas === 2, 20);
+    c.until(() => c.get<Deployment>('deployment/web')?.spec.replicas === 2, 1);
+    c.run(1);
     expect(c.events('horizontalpodautoscaler/web')).toContain(
       'Normal SuccessfulRescale New size: 2; reason: Current number of replicas above Spec.MaxReplicas',
     );

@@ -16,7 +16,7 @@ describe('a node', () => {
     const { status, metadata } = cluster.node('node-1');
     expect(status?.capacity).toEqual({
       cpu: '4',
-      'ephemeral-storage': '60Gi',
+      'ephemeral-storage': '64424509440',
       'hugepages-1Gi': '0',
       'hugepages-2Mi': '0',
       memory: '8Gi',

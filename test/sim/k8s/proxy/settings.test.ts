@@ -170,3 +170,12 @@ describe('on a node with both address families', () => {
     ).toEqual(['ip daddr 10.96.0.0/12', 'ip6 daddr fd00:96::/108']);
   });
 });
+
+it.each([
+  ['primary', [`${NODE_IP}/32`]],
+  ['primary,localhost,10.0.0.0/8', [`${NODE_IP}/32`, '127.0.0.0/8', '10.0.0.0/8']],
+  ['all', ['0.0.0.0/0']],
+])('opens node ports for --nodeport-addresses=%s on %j', (text, ranges) => {
+  const { world } = oneProxy(`--nodeport-addresses=${text}`);
+  expect(world.memory('node-1').rules?.config.nodePortAddresses).toEqual(ranges);
+});

@@ -230,8 +230,8 @@ describe('a scheduling cycle', () => {
   it('skips the filters that have nothing to check for the pod', () => {
     const { filters, skipped } = decide(pod('web', { volumes: [{ name: 'tmp', emptyDir: {} }] }), NODES);
     expect(filters.filter((name) => !skipped.has(name))).toEqual([
-      'NodeUnschedulable',
       'NodeName',
+      'NodeUnschedulable',
       'TaintToleration',
       'NodeResourcesFit',
     ]);

@@ -70,7 +70,7 @@ describe('the arguments of plugins', () => {
     ['VolumeBinding', {}, ''],
     ['VolumeBinding', { shape: [{ utilization: 5, score: 1 }] }, 'shape: Invalid value: [{"Utilization":5,"Score":1}]: unexpected field `shape`, remove it or turn on the feature gate StorageCapacityScoring'],
   ])('checks %s with %j', (name, args, error) => {
-    expect(errorOf(withArgs(name, args))).toBe(error && `${ARGS}.${error}`);
+    expect(errorOf(withArgs(name, args), { StorageCapacityScoring: false })).toBe(error && `${ARGS}.${error}`);
   });
 
   it('must let preemption look at some nodes', () => {

@@ -83,7 +83,7 @@ describe('explain', () => {
       snapshotOf([node('n1'), node('n2', '2'), cordoned]),
       defaultConfiguration(),
     );
-    expect(result.filters['n3']).toEqual({ NodeUnschedulable: ['node(s) were unschedulable'] });
+    expect(result.filters['n3']).toEqual({ NodeName: true, NodeUnschedulable: ['node(s) were unschedulable'] });
     expect(Object.values(result.filters['n1'] ?? {}).every((answer) => answer === true)).toBe(true);
     expect(Object.keys(result.scores)).toEqual(['n1', 'n2']);
     expect(result.best).toEqual(['n1']);

@@ -28,7 +28,9 @@ const PLUGINS = [
 
 for (const plugin of PLUGINS) {
   describe.skipIf(!hasKubernetesCases)(plugin, () => {
-    it.each(pluginCases(plugin).map((each) => [each.id, each] as const))(
+    // The cases are from a release that did not yet count an image volume among a pod's images.
+    const cases = pluginCases(plugin).filter(({ pod }) => !pod.spec.volumes?.some((volume) => 'image' in volume));
+    it.each(cases.map((each) => [each.id, each] as const))(
       '%s gives the same result as the real plugin',
       (_id, each) => {
         const configuration = onlyPlugins([plugin], plugin, each);

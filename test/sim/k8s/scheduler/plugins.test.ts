@@ -320,7 +320,7 @@ describePlugin('ImageLocality', 'score', ({ score }) => {
     [1200, {}, 59],
     [2600, {}, 100],
     [1200, { initContainers: [{ name: 'init', image: 'other' }] }, 29],
-    [600, { volumes: [{ name: 'data', image: { reference: 'shop' } }] }, 59],
+    [600, { volumes: [{ name: 'data', image: { reference: 'shop' } }] }, 29],
   ])('an image of %i MiB in a pod with %j scores %i', (mebibytes, spec, expected) => {
     const images = [{ names: ['shop:latest'], sizeBytes: mebibytes * 2 ** 20 }];
     expect(score(pod('web', spec), [node('a', { status: { images } }), node('b')])).toEqual([expected, 0]);
@@ -572,13 +572,13 @@ describePlugin('VolumeBinding', 'filter', ({ filter }) => {
 });
 
 describePlugin('VolumeBinding', 'score', ({ score }) => {
-  const gates = { StorageCapacityScoring: true };
+  const gates = { StorageCapacityScoring: false };
   const objects = [node('a'), node('b'), storageClass(), claim('data')];
   it('prefers more free storage, only with the feature gate', () => {
     // The claim takes 60 % and 15 %.
     const all = [...objects, ...freeStorage({ a: '10Gi', b: '40Gi' })];
-    expect(score(WITH_DATA, all, { gates })).toEqual([40, 85]);
-    expect(score(WITH_DATA, all)).toEqual([undefined, undefined]);
+    expect(score(WITH_DATA, all)).toEqual([40, 85]);
+    expect(score(WITH_DATA, all, { gates })).toEqual([undefined, undefined]);
   });
 
   it('applies the shape to the smallest matching volume', () => {

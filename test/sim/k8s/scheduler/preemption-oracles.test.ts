@@ -86,7 +86,11 @@ describe('the default profile', () => {
       if (expected.scores) expect(explanation.scores).toEqual(expected.scores);
       if (expected.total) expect(explanation.totals).toEqual(expected.total);
       if (expected.bestNodes) expect([...explanation.best].sort()).toEqual([...expected.bestNodes].sort());
-      if (expected.message !== undefined) expect(explanation.message).toBe(expected.message);
+      // The recorded scheduler did not yet name the node and the number of victims in its message.
+      const placement = expected.victims?.length
+        ? ` preemption: found a potential placement for pod on node ${expected.nominatedNode}, preempting ${expected.victims.length} victims`
+        : '';
+      if (expected.message !== undefined) expect(explanation.message).toBe(expected.message + placement);
       if (expected.nominatedNode !== undefined) expect(explanation.nominatedNode).toBe(expected.nominatedNode);
       if (expected.victims !== undefined) {
         expect(explanation.victims.map((name) => name.slice(name.indexOf('/') + 1)).sort()).toEqual(

@@ -295,8 +295,9 @@ function rescale(
 ): ReconcileResult {
   const message = `New size: ${desired}; reason: ${reason}`;
   const about = referenceTo(hpa);
-  const { name, namespace, uid, resourceVersion } = object.metadata;
-  const metadata = { name, namespace, uid, resourceVersion };
+  // After a conflict the real controller tries again at once with the same size, so the resourceVersion decides nothing.
+  const { name, namespace, uid } = object.metadata;
+  const metadata = { name, namespace, uid };
   const scale = { apiVersion: 'autoscaling/v1', kind: 'Scale', metadata, spec: { replicas: desired } };
   const write: Write = {
     request: { method: 'PUT', path: `${objectPath(resource, object)}/scale`, body: scale },
