@@ -142,6 +142,8 @@ describe('a limit on ephemeral storage', () => {
   const limited = (name: string, limit: string) =>
     containerOf(name, { resources: { limits: { 'ephemeral-storage': limit } } });
   const two = { containers: [limited('web', '1Ki'), limited('side', '1Ki')] };
+  const sidecar = { ...limited('web', '1Ki'), restartPolicy: 'Always' };
+  const withSidecar = { initContainers: [sidecar], containers: [limited('main', '1Gi')] };
 
   // biome-ignore format: one line for each case
   it.each([
@@ -152,6 +154,7 @@ describe('a limit on ephemeral storage', () => {
     [{}, two, 1_025, 1_020, 'Pod ephemeral local storage usage exceeds the total limit of containers 2Ki. '],
     [{ medium: 'Memory' }, two, 1_025, 1_020, undefined],
     [{}, two, 1, 1_021, 'Container web exceeded its local ephemeral storage limit "1Ki". '],
+    [{}, withSidecar, 1, 1_021, 'Container web exceeded its local ephemeral storage limit "1Ki". '],
   ])('counts volume, layer and log: case %#', (emptyDir, spec, volumeBytes, layerBytes, message) => {
     const node = new LoneKubelet().put(podWith({ emptyDir }, spec), podOf('other')).run(1);
     node.write(`${EMPTY_DIR}/file`, '', volumeBytes);

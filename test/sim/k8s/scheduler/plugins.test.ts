@@ -590,7 +590,7 @@ describePlugin('VolumeBinding', 'score', ({ score }) => {
       volume('large', { capacity: { storage: '30Gi' } }),
       volumeOn('a', 'small', { capacity: { storage: '8Gi' } }),
     ];
-    expect(score(WITH_DATA, [...objects, ...volumes], { gates, args: { shape } })).toEqual([75, 20]);
+    expect(score(WITH_DATA, [...objects, ...volumes], { args: { shape } })).toEqual([75, 20]);
   });
 });
 

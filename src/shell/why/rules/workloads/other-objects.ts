@@ -103,7 +103,7 @@ export function whyAutoscaler(context: Investigation, object: ObjectWithConditio
   const undone = target && whyScalingUndone(context, object, target);
   if (undone !== undefined) return undone;
   const idle = object.status?.conditions?.find(({ type, status, reason }) =>
-    type === 'ScalingLimited' ? reason === 'TooManyReplicas' : status === 'False',
+    type === 'ScalingLimited' ? reason === 'TooManyReplicas' : type !== 'ScaledToZero' && status === 'False',
   );
   if (idle === undefined) return undefined;
   const message = idle.message ?? idle.type;
