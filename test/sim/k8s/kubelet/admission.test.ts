@@ -114,8 +114,3 @@ it('schedules and resizes a pod only where the kubelet declares the feature', ()
   expect(cluster.pod('p')?.spec.nodeName).toBe('node-1');
   expect(resize().status).toBe(200);
 });
-
-it.each(['net.ipv4.tcp_slow_start_after_idle', 'net.ipv4.tcp_notsent_lowat'])('%s is a safe sysctl', (name) => {
-  const node = new LoneKubelet().start({}, { securityContext: { sysctls: [{ name, value: '0' }] } });
-  expect(node.summary()).toBe('Running web=running');
-});

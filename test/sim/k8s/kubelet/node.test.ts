@@ -269,3 +269,8 @@ it('says why a pod is not ready to start containers', () => {
     { status: 'False', reason: 'PodSandboxNotReady', message: 'pod sandbox is not ready' },
   ]);
 });
+
+it.each(['net.ipv4.tcp_slow_start_after_idle', 'net.ipv4.tcp_notsent_lowat'])('%s is a safe sysctl', (name) => {
+  const node = new LoneKubelet().start({}, { securityContext: { sysctls: [{ name, value: '0' }] } });
+  expect(node.summary()).toBe('Running web=running');
+});

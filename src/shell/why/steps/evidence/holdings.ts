@@ -18,8 +18,9 @@ import { unexpandedIn } from './variables.ts';
 /** @param pods  those that it owns */
 export function holdingsOf(context: Investigation, object: KubeObject, pods: readonly Pod[]): readonly Finding[] {
   const describe = kubectl('describe', object);
-  // Conditions that are true say least.
+  // Conditions that are true say least, and an autoscaler's ScaledToZero is always false.
   const conditions = objects(object, 'status', 'conditions')
+    .filter(({ type }) => type !== 'ScaledToZero')
     .toSorted((a, b) => Number(a['status'] === 'True') - Number(b['status'] === 'True'))
     .slice(0, 2)
     .map((each) => `${text(each, 'type')}=${text(each, 'status')} ${text(each, 'message') || text(each, 'reason')}`);
