@@ -172,7 +172,9 @@ function byMetrics(
   const newConditions = [ABLE, active, ...limited.newConditions];
   const counts = { currentReplicas: current, desiredReplicas: current, currentMetrics };
   if (limited.replicas === current) return { writes: updateStatus(hpa, counts, newConditions, view), events };
-  const reason = best.replicas > current ? `${best.metric} above target` : 'All metrics below target';
+  // The reason is about the metrics, so it is empty if only an earlier recommendation asks for another size.
+  const below = best.replicas < current ? 'All metrics below target' : '';
+  const reason = best.replicas > current ? `${best.metric} above target` : below;
   rememberChange(history, limited.replicas - current, view.nowMs);
   return { ...rescale(hpa, target, current, limited.replicas, reason, counts, newConditions, view), events };
 }
