@@ -262,7 +262,10 @@ it.each([
 });
 
 it('says why a pod is not ready to start containers', () => {
-  const waiting = new LoneKubelet().start({ volumeMounts: [{ name: 'a', mountPath: '/a' }] }, { volumes: [{ name: 'a', configMap: { name: 'missing' } }] });
+  const waiting = new LoneKubelet().start(
+    { volumeMounts: [{ name: 'a', mountPath: '/a' }] },
+    { volumes: [{ name: 'a', configMap: { name: 'missing' } }] },
+  );
   const finished = new LoneKubelet().start({}, { restartPolicy: 'Never' }).exit('web', 0).run(3);
   expect([waiting, finished].map((node) => node.condition('PodReadyToStartContainers'))).toMatchObject([
     { status: 'False', reason: 'PodSandboxNotReady', message: 'no pod sandbox exists' },

@@ -198,9 +198,7 @@ describe('the rules of a Service', () => {
       `${LAST} -m addrtype --dst-type LOCAL ! -d ::1/128 -j KUBE-NODEPORTS`,
     ]);
     expect(nat.get(chainOf('[fd00:244::2]'))?.[1]).toContain('--to-destination [fd00:244::2]:8080');
-    expect(nft(`service-${NFT_PORT}`)).toEqual([
-      'meta l4proto tcp dnat to [fd00:244::2]:8080',
-    ]);
+    expect(nft(`service-${NFT_PORT}`)).toEqual(['meta l4proto tcp dnat to [fd00:244::2]:8080']);
     expect(nft('services')).toEqual([
       'ip6 daddr . meta l4proto . th dport vmap @service-ips',
       'fib daddr type local ip6 daddr != ::1 meta l4proto . th dport vmap @service-nodeports',
