@@ -18,7 +18,9 @@ goals:
     es: Haz que sea la única clase por defecto.
     check:
       succeeds: |
-        seen=$(kubectl get storageclasses | awk '/[(]default[)]/ { print $1 }' | xargs)
+        seen=$(kubectl get storageclasses -o json | jq -r '.items[].metadata
+          | select(.annotations["storageclass.kubernetes.io/is-default-class"] == "true"
+            or .annotations["storageclass.beta.kubernetes.io/is-default-class"] == "true").name' | xargs)
         [ -n "$seen" ] ||
           found "No StorageClass is the default." "Ninguna StorageClass es la predeterminada."
         [ "$seen" = <class> ] ||
@@ -39,5 +41,5 @@ solutions:
 alsoRight: { is-default-class-: is-default-class=false --overwrite }
 alsoWrong: { annotate storageclass standard storageclass.kubernetes.io/is-default-class-: get storageclasses }
 note:
-  en: Here `kubectl get storageclass` shows `(default)` beside every class with the annotation. Since v1.37 it marks only the one in effect, so check the annotations themselves.
-  es: Aquí `kubectl get storageclass` muestra `(default)` junto a cada clase con la anotación. Desde la v1.37 solo marca la que se aplica, así que revisa las propias anotaciones.
+  en: If several classes have the annotation, `kubectl get storageclass` shows `(default)` only beside the newest. So check the annotations themselves.
+  es: Si varias clases tienen la anotación, `kubectl get storageclass` solo muestra `(default)` junto a la más reciente. Así que revisa las propias anotaciones.
