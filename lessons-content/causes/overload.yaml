@@ -46,7 +46,7 @@ causes:
       k patch deployment <app> -p 'spec: {replicas: 2, template: {spec: {containers: [{name: <app>, livenessProbe: {httpGet: {path: /healthz, port: <appPort>}, initialDelaySeconds: 10, periodSeconds: 5, timeoutSeconds: 1, failureThreshold: 2}}]}}}'
     develops: { visitors: 400, over: 90s, settle: 80s }
     look: k describe deployment <app>
-    shows: "timeout=1s period=5s #success=1 #failure=2"
+    shows: "timeout=1s period=5s successThreshold=1 failureThreshold=2"
     en: A crowd made the two pods of `<app>` slow, and their liveness probe, which waits in the same queue, gave up after one second. The kubelet killed a pod that was only busy, the other got all requests, and it was killed too.
     es: Una multitud hizo lentos los dos pods de `<app>`, y su liveness probe, que espera en la misma cola, se rendía al cabo de un segundo. El kubelet mataba un pod que solo estaba ocupado, el otro recibía todas las peticiones, y moría también.
     solutions:

@@ -70,7 +70,7 @@ causes:
     log: { en: "hung processes should be detected faster", es: "los procesos colgados deben detectarse antes" }
     breaks: "k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, livenessProbe: {tcpSocket: {port: <appPort>}, periodSeconds: 1, failureThreshold: 1}}]}}}'"
     look: k describe deployment <app>
-    shows: "#failure=1"
+    shows: "failureThreshold=1"
     en: The liveness probe of `<app>` gave up after one failure, a second or two after the start. The program needs four seconds, so the kubelet killed it every time.
     es: La liveness probe de `<app>` se rendía al primer fallo, uno o dos segundos después del arranque. El programa necesita cuatro, así que el kubelet lo mataba siempre.
     solutions: [["k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, livenessProbe: {failureThreshold: 20}}]}}}'"]]

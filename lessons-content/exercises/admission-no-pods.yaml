@@ -47,7 +47,7 @@ hints:
     es: Una policy rechaza los pods, y dice qué les falta. Los pods reciben su metadata de `spec.template.metadata`; sirve cualquier valor.
 solutions:
   - |
-    kubectl describe replicaset -l app=<app> | tail -n 1
+    kubectl describe replicaset -l app=<app> --show-events | tail -n 1
     kubectl patch deployment <app> -p 'spec: { template: { metadata: { <field>: { <key>: <value> } } } }'
 decoys:
   - kubectl delete validatingadmissionpolicybinding <policy>; sleep 2; kubectl rollout restart deployment <app>

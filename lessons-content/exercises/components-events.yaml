@@ -28,10 +28,10 @@ goals:
       stableFor: 1s
 hints:
   - { en: "`kubectl events` shows the object that each event is about.", es: "`kubectl events` muestra a qué objeto se refiere cada evento." }
-  - { en: "`describe` that object, and read the column `From` of its events.", es: Mira ese objeto con `describe` y lee la columna `From` de sus eventos. }
+  - { en: "`describe` that object by its full name, and read the column `From` of its events.", es: Mira ese objeto con `describe` y su nombre completo. Lee la columna `From` de sus eventos. }
 solutions:
   - |
-    kubectl describe deployment,replicaset,pod > described
+    kubectl describe deployment,replicaset,pod --show-events > described
     awk '$2 == "<first>" {print $4}' described > /opt/first
     awk '$2 == "<second>" {print $4}' described > /opt/second
 decoys: [echo kubelet scheduler | tee /opt/first /opt/second]

@@ -49,7 +49,7 @@ hints:
     es: Crea lo que falta con `kubectl create configmap` y `--from-literal`. El kubelet reintenta por sí solo.
 solutions:
   - |
-    kubectl describe pods -l app=<app> | tail -3
+    kubectl describe pods -l app=<app> --show-events | tail -3
     kubectl create configmap <settings> --from-literal=<key>=<value>
 alsoWrong: { configmap <settings>: configmap <app> }
 note:

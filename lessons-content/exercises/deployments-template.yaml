@@ -43,7 +43,7 @@ hints:
     es: Cada pod sale del `template` del Deployment. Corrige ahí `image`, con `nano` y `kubectl apply`, o con `kubectl edit`.
 solutions:
   - |
-    kubectl describe pods -l app=<app> | tail
+    kubectl describe pods -l app=<app> --show-events | tail
     sed -i 's/<typo>/nginx/' <app>.yaml   # nano <app>.yaml
     kubectl apply -f <app>.yaml
 decoys:

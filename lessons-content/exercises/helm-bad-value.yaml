@@ -50,7 +50,7 @@ hints:
     es: No hay una revisión buena a la que volver. Usa `helm upgrade`, con `--set` para ese valor.
 solutions:
   - |
-    kubectl describe pods -l app=<app> | tail -4
+    kubectl describe pods -l app=<app> --show-events | tail -4
     cat <chart>/values.yaml
     helm upgrade <app> ./<chart> --set <tagKey>=1.28
 decoys:

@@ -53,7 +53,7 @@ hints:
     es: La probe necesita el `path` y el `port` que nombra el log. Corrígela con `nano` y aplica el archivo.
 solutions:
   - |
-    kubectl describe pods -l app=<app> | tail -3
+    kubectl describe pods -l app=<app> --show-events | tail -3
     kubectl logs deployment/<app>
     sed -i 's|path: .*|path: /healthz|; s|port: .*|port: <port>|' <app>.yaml   # nano <app>.yaml
     kubectl apply -f <app>.yaml

@@ -68,7 +68,7 @@ hints:
     es: La liveness probe debe esperar a que acabe el arranque. Sube su `initialDelaySeconds` con `nano`, con algo de margen, y aplica el archivo.
 solutions:
   - |
-    kubectl describe pods -l app=<app> | tail -4
+    kubectl describe pods -l app=<app> --show-events | tail -4
     kubectl logs deployment/<app>
     sed -i 's/initialDelaySeconds: 1/initialDelaySeconds: 30/' <app>.yaml   # nano <app>.yaml
     kubectl apply -f <app>.yaml

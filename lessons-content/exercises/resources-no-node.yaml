@@ -48,7 +48,7 @@ hints:
     es: Mira las unidades bajo `requests`. Corrige el archivo con `nano` y aplícalo.
 solutions:
   - |
-    kubectl describe pods -l app=<app> | tail -3
+    kubectl describe pods -l app=<app> --show-events | tail -3
     sed -i 's/cpu: .*/cpu: <cpu>m/; s/memory: .*/memory: <memory>Mi/' <app>.yaml   # nano <app>.yaml
     kubectl apply -f <app>.yaml
 decoys:

@@ -55,7 +55,7 @@ hints:
     es: "`key`, en el archivo, debe ser una clave del Secret. Corrígelo con `nano` y aplica el archivo."
 solutions:
   - |
-    kubectl describe pods -l app=<app> | tail -3
+    kubectl describe pods -l app=<app> --show-events | tail -3
     kubectl describe secret <secret>
     sed -i 's/key: <wrong>/key: <key>/' <app>.yaml   # nano <app>.yaml
     kubectl apply -f <app>.yaml

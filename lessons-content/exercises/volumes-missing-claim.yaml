@@ -40,7 +40,7 @@ hints:
     es: Cambia `name` y `storage` con `nano` y aplica el archivo. Este clúster no puede cambiar el tamaño de un claim, así que escribe `deshacer` si te equivocaste.
 solutions:
   - |
-    kubectl describe pods -l app=<app> | tail -3
+    kubectl describe pods -l app=<app> --show-events | tail -3
     sed -i 's/name: example/name: <claim>/; s/1Gi/<size>Gi/' example.yaml   # nano example.yaml
     kubectl apply -f example.yaml
 alsoWrong: { "name: <claim>": "name: disk" }

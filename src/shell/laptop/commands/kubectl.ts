@@ -47,7 +47,7 @@ async function runPlugin(args: readonly string[], io: CommandIo): Promise<number
     for (const directory of (io.env.get('PATH') ?? '').split(':')) {
       const path = `${directory}/kubectl-${words.join('-')}`;
       if (!(await isExecutable(io, path))) continue;
-      return io.runInPlace([path, ...args.slice(count)].map(quote).join(' '));
+      return io.runInPlace(`KUBECTL_PATH=$(type -P kubectl) ${[path, ...args.slice(count)].map(quote).join(' ')}`);
     }
   }
   return undefined;
@@ -55,6 +55,14 @@ async function runPlugin(args: readonly string[], io: CommandIo): Promise<number
 
 async function isExecutable({ fs }: CommandIo, path: string): Promise<boolean> {
   return (await fs.exists(path)) && ((await fs.stat(path)).mode & 0o111) !== 0;
+}
+
+async function writePrivateFile({ fs }: CommandIo, path: string, text: string): Promise<void> {
+  const missing: string[] = [];
+  for (let each = path; !(await fs.exists(each)); each = resolvePath(each, '..')) missing.push(each);
+  await fs.mkdir(resolvePath(path, '..'), { recursive: true });
+  await fs.writeFile(path, text);
+  for (const each of missing) await fs.chmod(each, each === path ? 0o600 : 0o700);
 }
 
 /** Context in which kubectl and helm run. */
@@ -76,6 +84,7 @@ export function contextOf(io: CommandIo, userAgent?: string): CommandContext {
         await fs.mkdir(target.slice(0, target.lastIndexOf('/')) || '/', { recursive: true });
         await fs.writeFile(target, text);
       }),
+      writePrivateFile: asTask((path, text) => writePrivateFile(io, absolute(path), text)),
       exists: asTask((path) => fs.exists(absolute(path))),
       isDirectory: asTask(
         async (path) => (await fs.exists(absolute(path))) && (await fs.stat(absolute(path))).isDirectory,

@@ -92,6 +92,8 @@ export interface Kind<T extends KubeObject = KubeObject> {
   row(object: T, nowMs: number, wide?: boolean): readonly Cell[];
   /** The order of table rows; by default sorted by name. Equal rows stay sorted by name. */
   compareRows?(left: T, right: T): number;
+  /** The name that the table of a list marks with `(default)`. The table of a single object marks none. */
+  defaultOfList?(objects: readonly T[]): string | undefined;
   /** The fields that field selectors support. */
   selectableFields(object: T): Readonly<Record<string, string>>;
   /** The error for a field that field selectors do not support, or undefined. */
@@ -170,6 +172,7 @@ export interface KindDefinition<T extends KubeObject> {
   readonly columns?: readonly Column[];
   readonly row?: (object: T, nowMs: number, wide: boolean) => readonly Cell[];
   readonly compareRows?: (left: T, right: T) => number;
+  readonly defaultOfList?: (objects: readonly T[]) => string | undefined;
   readonly selectableFields?: (object: T) => Readonly<Record<string, string>>;
   /** Names of the selectable fields, without those of the metadata. */
   readonly fieldLabels?: readonly string[];
@@ -272,6 +275,7 @@ export function defineKind<T extends KubeObject>(definition: KindDefinition<T>):
       return definition.row === undefined ? createdAtRow(object) : definition.row(object, nowMs, wide);
     },
     ...(definition.compareRows !== undefined && { compareRows: definition.compareRows }),
+    ...(definition.defaultOfList !== undefined && { defaultOfList: definition.defaultOfList }),
     selectableFields(object) {
       const own = definition.selectableFields;
       return own === undefined ? metadataFields(object) : { ...metadataFields(object), ...own(object) };

@@ -42,11 +42,10 @@ function columnsOf(list: string, priority: 0 | 1): readonly Column[] {
     });
 }
 
+export const createdAtColumn: Column = { name: 'Created At', type: 'date', format: '', description: '', priority: 0 };
+
 /** Columns of kinds without a printer of their own. */
-export const createdAtColumns: readonly Column[] = [
-  ...columns('Name'),
-  { name: 'Created At', type: 'date', format: '', description: '', priority: 0 },
-];
+export const createdAtColumns: readonly Column[] = [...columns('Name'), createdAtColumn];
 
 export function createdAtRow(object: KubeObject): readonly Cell[] {
   return [object.metadata.name, object.metadata.creationTimestamp ?? null];

@@ -1,4 +1,4 @@
-/** `kubectl alpha`, which is not simulated. */
+/** `kubectl alpha`, which has no commands, so that the help does not list it. kubectl.ts says so before it parses any flags. */
 import type { Subcommand } from './subcommand.ts';
 
 export const alphaCommand: Subcommand = {

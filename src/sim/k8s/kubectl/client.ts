@@ -130,6 +130,8 @@ export interface FileSystem {
   list(path: string): Task<readonly string[]>;
   /** The content of a text or binary file, encoded as text. Absent: `readFile` is used. */
   readContent?(path: string): Task<string>;
+  /** Writes a file that only its owner may read, as are the directories that this creates. Absent: `writeFile` is used. */
+  writePrivateFile?(path: string, text: string): Task<void>;
   /** Absent: every file counts as executable. */
   isExecutable?(path: string): Task<boolean>;
 }

@@ -1,4 +1,4 @@
-/** The commands of kubectl 1.35. A command is found by its path, such as `auth can-i`; the path of kubectl itself is ''. */
+/** The commands of kubectl. A command is found by its path, such as `auth can-i`; the path of kubectl itself is ''. */
 
 import { authCommand } from './access/auth.ts';
 import { certificateCommand } from './access/certificate.ts';
@@ -20,6 +20,7 @@ import { exposeCommand } from './create/expose.ts';
 import { runCommand } from './create/run.ts';
 import { describeCommand } from './describe/describe.ts';
 import { type FlagSpec, parseSpecs } from './flags.ts';
+import { kubercCommand } from './kuberc.ts';
 import { kustomizeCommand } from './kustomize/kustomize.ts';
 import { optionsCommand } from './options.ts';
 import { pluginCommand } from './plugin.ts';
@@ -84,10 +85,10 @@ export const SECTIONS: readonly Section[] = [
   {
     title: 'Other Commands:',
     commands: [
-      alphaCommand,
       apiResourcesCommand,
       apiVersionsCommand,
       configCommand,
+      kubercCommand,
       pluginCommand((name) => commandAt(name) !== undefined),
       versionCommand,
     ],
@@ -99,7 +100,7 @@ const kubectl: Subcommand = {
   short: '',
   usage: 'kubectl [flags] [options]',
   examples: [],
-  subcommands: [...SECTIONS.flatMap(({ commands }) => commands), optionsCommand],
+  subcommands: [...SECTIONS.flatMap(({ commands }) => commands), alphaCommand, optionsCommand],
 };
 
 export function commandAt(path: string): Subcommand | undefined {

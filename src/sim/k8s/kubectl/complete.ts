@@ -26,7 +26,7 @@ export function* complete(argv: readonly string[], context: CommandContext): Tas
     const specs = [...flagsOf(path), ...parseSpecs(globalFlags)].filter((spec) => !spec.hidden);
     return matching(specs.flatMap((spec) => [`--${spec.name}`, ...(spec.short === '' ? [] : [`-${spec.short}`])]));
   }
-  const children = subcommandsOf(path);
+  const children = subcommandsOf(path).filter((name) => name !== 'alpha');
   if (children.length > 0 && rest.length === 0 && !wantsValue(before.at(-1))) return matching(children);
   try {
     return matching(yield* fromCluster(context, path, before, word));

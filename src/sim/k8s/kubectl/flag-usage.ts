@@ -11,6 +11,7 @@ const usages: Readonly<Record<string, string>> = {
   'chunk-size': 'Fetch large lists in pieces of this many. 0 switches it off.',
   container: 'Container name. Without it: the default-container annotation, else the first container.',
   containers: "Names of the containers in the pod template to change; '*' is all.",
+  'detach-keys': 'The keys that detach from the container.',
   'dry-run':
     'Must be "none", "server", or "client". client: only print what would be sent. server: send it, nothing is stored.',
   env: 'Environment variables for the container (KEY=VALUE).',
@@ -38,6 +39,7 @@ const usages: Readonly<Record<string, string>> = {
   overrides: 'Inline JSON or YAML that is laid over the generated object.',
   overwrite: 'Allow replacing what is already there.',
   prefix: 'Put the pod and the container before each line of the log.',
+  'proxy-url': 'Proxy for the requests to the API server.',
   quiet: 'Print less.',
   raw: 'Path to ask the server for, as it is.',
   recursive: 'Go into the directories under --filename.',

@@ -43,7 +43,9 @@ export type NoOptionDefaults = Readonly<Record<string, string>>;
 
 const kubectlNoOptionDefaults: NoOptionDefaults = { 'dry-run': 'unchanged', cascade: 'background', validate: 'strict' };
 
+/** Each note holds only in the commands that hide the flag. */
 const deprecated: Readonly<Record<string, string>> = {
+  filename: 'it is ignored by kubectl run and will be removed in a future release',
   record: '--record will be removed in the future',
   'cpu-percent':
     "Use --cpu with percentage or resource quantity format (e.g., '70%' for utilization or '500m' for milliCPU).",
@@ -53,7 +55,7 @@ export const globalFlags =
   "as='' as-group=[] as-uid='' as-user-extra=[] cache-dir='' certificate-authority='' client-certificate='' " +
   "client-key='' cluster='' context='' disable-compression=false h help=false insecure-skip-tls-verify=false " +
   "kubeconfig='' kuberc='' log-flush-frequency=5s match-server-version=false n namespace='' password='' profile='none' " +
-  "profile-output='profile.pprof' request-timeout='0' s server='' tls-server-name='' token='' user='' username='' " +
+  "profile-output='profile.pprof' proxy-url='' request-timeout='0' s server='' tls-server-name='' token='' user='' username='' " +
   "v v=0 vmodule='' warnings-as-errors=false";
 
 export function parseSpecs(table: string): FlagSpec[] {
@@ -139,10 +141,11 @@ export class Flags {
     return durationMs(this.text(name)) ?? 0;
   }
 
-  set(spec: FlagSpec, value: string): void {
+  set(spec: FlagSpec, value: string, isShort = false): void {
     const error = invalidFlagValue({ ...spec, type: VALUE_TYPES[spec.kind] }, value);
     if (error !== undefined) throw new KubectlError(error);
-    const note = deprecated[spec.name];
+    const note = spec.hidden ? deprecated[spec.name] : undefined;
+    if (note !== undefined && isShort) this.notes.push(`Flag shorthand -${spec.short} has been deprecated, ${note}`);
     if (note !== undefined) this.notes.push(`Flag --${spec.name} has been deprecated, ${note}`);
     this.written.push(`--${spec.name}=${value}`);
     this.values.set(spec.name, [...(this.values.get(spec.name) ?? []), value]);
@@ -179,7 +182,11 @@ export function parseFlags(
     else if (token.kind === 'operand') flags.args.push(token.value);
     else {
       const spec = find(token.name, token.isShort)!;
-      flags.set(spec, token.value ?? (spec.kind === 'switch' ? 'true' : (noOptionDefaults[spec.name] ?? '')));
+      flags.set(
+        spec,
+        token.value ?? (spec.kind === 'switch' ? 'true' : (noOptionDefaults[spec.name] ?? '')),
+        token.isShort,
+      );
     }
   }
   return flags;

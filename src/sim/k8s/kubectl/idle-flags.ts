@@ -14,6 +14,7 @@ export const KUBECTL_IDLE_FLAGS: IdleFlags = {
   apply: {
     harmless: { 'the patch is the same either way': '--openapi-patch' },
   },
+  'attach, run': { notSimulated: '--detach-keys' },
   'cluster-info dump': { harmless: { 'the real command does not use them either': '--pod-running-timeout' } },
   cp: { ignored: '--no-preserve --retries' },
   debug: { works: '--profile' },
@@ -33,7 +34,8 @@ export const KUBECTL_IDLE_FLAGS: IdleFlags = {
   replace: { harmless: { 'a forced replacement always waits': '--wait' } },
   run: {
     harmless: {
-      'the real command does not use them either': '--cascade --filename --force --grace-period --recursive --timeout',
+      'the real command does not use them either':
+        '--cascade --filename --force --grace-period --recursive --timeout --wait',
     },
   },
   top: {

@@ -62,6 +62,10 @@ function* dispatch(argv: readonly string[], given: CommandContext, onOpen: (sess
     context.stdout(optionsHelp());
     return 0;
   }
+  if (path === 'alpha') {
+    context.stderr('No alpha commands are available in this version of kubectl\n');
+    return 0;
+  }
   if (path === 'help') {
     context.stdout(commandHelp(helpPath(rest)));
     return 0;
@@ -181,5 +185,7 @@ function helpPath(words: readonly string[]): string {
 }
 
 function unknownCommand(word: string): RawExit {
-  return new RawExit(`error: unknown command "${word}" for "kubectl"${didYouMean(word, subcommandsOf(''))}`);
+  const names = subcommandsOf('').filter((name) => name !== 'alpha');
+  const synonyms = names.filter((name) => commandAt(name)?.suggestedFor?.includes(word.toLowerCase()));
+  return new RawExit(`error: unknown command "${word}" for "kubectl"${didYouMean(word, names, synonyms)}`);
 }

@@ -169,8 +169,10 @@ export class Session {
   /** Resolves a word to a resource. Refreshes the discovery before giving up, because a new CRD may exist. */
   *mapping(word: string): Task<Resource> {
     const found = (yield* this.discovery()).find(word) ?? (yield* this.discovery(true)).find(word);
-    if (found === undefined) throw new KubectlError(`the server doesn't have a resource type "${word.split('.')[0]}"`);
-    return found;
+    if (found !== undefined) return found;
+    const [name, ...rest] = word.split('.');
+    const group = rest.join('.');
+    throw new KubectlError(`the server doesn't have a resource type "${name}"${group && ` in group "${group}"`}`);
   }
 
   *mappingForKind(apiVersion: string, kind: string): Task<Resource | undefined> {

@@ -7,6 +7,8 @@ export interface Subcommand {
   /** Its own word: `can-i` for `kubectl auth can-i`. */
   readonly name: string;
   readonly aliases?: readonly string[];
+  /** Words that are no command, and for which the error suggests this one. */
+  readonly suggestedFor?: readonly string[];
   /** One-line description, without a full stop. */
   readonly short: string;
   readonly usage: string;
@@ -14,7 +16,7 @@ export interface Subcommand {
   readonly examples: readonly (readonly [purpose: string, line: string])[];
   /**
    * Each as `s long=default`. The default gives the type: `''` is a string, `[]` a list, `false` or `true` a boolean, `0` a number,
-   * `0s` a duration. `!long` is hidden.
+   * `0s` a duration. `!long` is hidden, and deprecated if flags.ts has a note for it.
    */
   readonly flags?: readonly string[];
   /** Descriptions of flags for `--help`. Those of flags that several commands have are in flag-usage.ts. */

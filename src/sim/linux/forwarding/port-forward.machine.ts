@@ -112,7 +112,8 @@ function relayReply({ context: { me, io }, event }: Args<'REPLY'>): void {
 function reasonOf(event: ReplyEvent<unknown, HttpResponse | undefined>): string {
   if (!event.ok) return event.error;
   const body = event.body?.body;
-  return typeof body === 'object' && body !== null && 'message' in body ? String(body.message) : String(body);
+  const message = typeof body === 'object' && body !== null && 'message' in body ? body.message : body;
+  return `unable to upgrade connection: ${String(message)}`;
 }
 
 function closeConnection({ context: { me, io }, event }: Args<'CANCELLED'>): void {

@@ -4,7 +4,7 @@
  */
 
 import { text } from '../../../lib/fields.ts';
-import { parseTime } from '../../../lib/time/time.ts';
+import { DEFAULT_STORAGE_CLASS_ANNOTATIONS, newestDefault } from '../../api/default-class.ts';
 import { notFound } from '../../api/status.ts';
 import type { Container, KubeObject, Node, Pod, Status, Toleration } from '../../api/types.ts';
 import { cached, cachedIn } from '../watch/watch-cache.ts';
@@ -174,10 +174,8 @@ function defaultStorageClass(admission: Admission, object: KubeObject): Admissio
   const spec = object['spec'] as { readonly storageClassName?: string | null } | undefined;
   const old = object.metadata.annotations?.['volume.beta.kubernetes.io/storage-class'];
   if (old !== undefined || (spec?.storageClassName !== undefined && spec.storageClassName !== null)) return object;
-  const name = newestDefault(admission, '/registry/storageclasses', [
-    'storageclass.kubernetes.io/is-default-class',
-    'storageclass.beta.kubernetes.io/is-default-class',
-  ]);
+  const classes = cachedIn(admission.server.me, '/registry/storageclasses', '');
+  const name = newestDefault(classes, DEFAULT_STORAGE_CLASS_ANNOTATIONS);
   return name === undefined ? object : { ...object, spec: { ...spec, storageClassName: name } };
 }
 
@@ -186,22 +184,9 @@ function defaultIngressClass(admission: Admission, object: KubeObject): Admissio
   const spec = object['spec'] as { readonly ingressClassName?: string } | undefined;
   if (spec?.ingressClassName !== undefined) return object;
   if (object.metadata.annotations?.['kubernetes.io/ingress.class'] !== undefined) return object;
-  const name = newestDefault(admission, '/registry/ingressclasses', ['ingressclass.kubernetes.io/is-default-class']);
+  const classes = cachedIn(admission.server.me, '/registry/ingressclasses', '');
+  const name = newestDefault(classes, ['ingressclass.kubernetes.io/is-default-class']);
   return name === undefined ? object : { ...object, spec: { ...spec, ingressClassName: name } };
-}
-
-/** The newest class annotated as default; if several are equally new, the first by name. */
-function newestDefault(admission: Admission, prefix: string, annotations: readonly string[]): string | undefined {
-  let best: KubeObject | undefined;
-  for (const candidate of cachedIn(admission.server.me, prefix, '')) {
-    if (!annotations.some((key) => candidate.metadata.annotations?.[key] === 'true')) continue;
-    if (best === undefined || createdMs(candidate) > createdMs(best)) best = candidate;
-  }
-  return best?.metadata.name;
-}
-
-function createdMs({ metadata }: KubeObject): number {
-  return parseTime(metadata.creationTimestamp) ?? 0;
 }
 
 /** Adds the finalizer that keeps volumes and claims from being deleted while in use. */

@@ -37,7 +37,7 @@ import {
   parseContinue,
   parseRevision,
 } from './list-options.ts';
-import { includedBy, tableOf } from './tables.ts';
+import { includedBy, tableOf, tableOfList } from './tables.ts';
 
 /** How long a list waits for the watch cache to reach the revision it needs. */
 export const FRESH_TIMEOUT_US = 3_000_000;
@@ -291,7 +291,7 @@ function showList(
       meta = { ...meta, remainingItemCount: objects.length - items.length };
   }
   if (request.http.accept === 'table') {
-    answer(request, 200, tableOf(kind, items, meta, server.io.wallMs(), includedBy(request.http)));
+    answer(request, 200, tableOfList(kind, items, meta, server.io.wallMs(), includedBy(request.http)));
   } else answer(request, 200, { kind: kind.listKind, apiVersion: kind.apiVersion, metadata: meta, items });
 }
 

@@ -35,8 +35,28 @@ export function writtenAsTable(server: Server, request: ApiRequest, answer: Http
   if (kind?.stored !== true || !isRecord(answer.body)) return answer;
   const object = answer.body as KubeObject;
   if (object.kind !== kind.kind && object.kind !== kind.listKind) return answer;
-  const objects = Array.isArray(object['items']) ? object['items'] : [object];
-  return { ...answer, body: tableOf(kind, objects, object.metadata, server.io.wallMs(), includedBy(http)) };
+  const { items, metadata } = object;
+  const body = Array.isArray(items)
+    ? tableOfList(kind, items, metadata, server.io.wallMs(), includedBy(http))
+    : tableOf(kind, [object], metadata, server.io.wallMs(), includedBy(http));
+  return { ...answer, body };
+}
+
+/** The table of a list, which marks the default among its objects if the kind has one. */
+export function tableOfList(
+  kind: Kind,
+  objects: readonly KubeObject[],
+  metadata: ListMeta,
+  nowMs: number,
+  included: Included,
+): KubeObject {
+  const table = tableOf(kind, objects, metadata, nowMs, included);
+  const name = kind.defaultOfList?.(objects);
+  if (name === undefined) return table;
+  const rows = table.rows.map((row) =>
+    row.cells[0] === name ? { ...row, cells: [`${name} (default)`, ...row.cells.slice(1)] } : row,
+  );
+  return { ...table, rows };
 }
 
 /**
@@ -50,7 +70,7 @@ export function tableOf(
   nowMs: number,
   included: Included,
   withColumns = true,
-): KubeObject {
+): KubeObject & { readonly rows: readonly Row[] } {
   const { resourceVersion, continue: next, remainingItemCount } = metadata;
   const { compareRows } = kind;
   const inOrder = compareRows === undefined ? objects : [...objects].sort(compareRows);

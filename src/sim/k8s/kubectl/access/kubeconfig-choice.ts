@@ -67,7 +67,9 @@ export function* choose(context: CommandContext, kubeconfig: Kubeconfig, flags: 
     missing.problem(userName) ??
     targetProblem(server, target, flags) ??
     (typeof token === 'object' ? token : providerProblem(user)) ??
-    (text(cluster, 'proxy-url') === '' ? undefined : new RawExit('not simulated: proxy-url of a cluster', 64));
+    ((flags.text('proxy-url') || text(cluster, 'proxy-url')) === ''
+      ? undefined
+      : new RawExit('not simulated: proxy-url of a cluster', 64));
   const own = problem === undefined ? yield* inCluster(context) : undefined;
   return {
     // The real client uses the in-cluster configuration only if nothing else is configured, not even a timeout.

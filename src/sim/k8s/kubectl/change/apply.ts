@@ -4,6 +4,7 @@
  */
 
 import { at, record, text, withField } from '../../../lib/fields.ts';
+import { goText } from '../../../lib/go-template/format.ts';
 import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { compactJson, toJson } from '../../../lib/json-text.ts';
 import { pathOf } from '../discovery.ts';
@@ -38,7 +39,7 @@ import {
 import { cascadeOf, requestDeletion } from './delete.ts';
 import { prune, prunedResources } from './prune.ts';
 import { applyOnServer } from './server-side-apply.ts';
-import { haveConflicts, threeWayPatch, twoWayPatch } from './strategic.ts';
+import { applyLocally, haveConflicts, threeWayPatch, twoWayPatch } from './strategic.ts';
 
 function* apply(session: Session): Task<undefined> {
   const { flags } = session;
@@ -86,11 +87,6 @@ function* applyHere(session: Session, info: ResourceInfo, print: ResultPrinter):
     yield* createApplied(session, info, print);
     return;
   }
-  if (dryRunOf(session) === 'client') {
-    // A client-side dry run does not compute the changes.
-    print(live, 'configured', info.resource);
-    return;
-  }
   if (at(live, 'metadata', 'annotations', lastApplied) === undefined) {
     session.err(
       `Warning: resource ${info.resource.name}/${info.name} is missing the ${lastApplied} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.\n`,
@@ -117,7 +113,8 @@ function* liveObject(session: Session, info: ResourceInfo): Task<JsonObject | un
 }
 
 function describeInfo(info: ResourceInfo): string {
-  const { group, version, name, kind } = info.resource;
+  const { group, version, name } = info.resource;
+  const kind = text(info.object, 'kind');
   const prefix = group === '' ? `/${version}` : `${group}/${version}`;
   return `Resource: "${prefix}, Resource=${name}", GroupVersionKind: "${prefix}, Kind=${kind}"\nName: "${info.name}", Namespace: "${info.namespace}"`;
 }
@@ -164,9 +161,12 @@ function* patchApplied(session: Session, info: ResourceInfo, first: JsonObject):
   const modified = withLastApplied(withCause(session, info.object));
   let live = first;
   for (let attempt = 1; ; attempt++) {
+    const problem = changedKindProblem(info, modified, live);
+    if (problem !== undefined) throw unbuiltPatchError(session, info, problem);
     const { kind, body } = threeWayPatch(info.resource, originalOf(live), modified, live);
     if (Object.keys(body).length === 0) return undefined;
-    if (!session.flags.is('overwrite')) refuseConflicts(info, modified, live, body);
+    if (!session.flags.is('overwrite')) refuseConflicts(session, info, modified, live, body);
+    if (dryRunOf(session) === 'client') return applyLocally(info.resource, live, kind, body);
     try {
       return yield* patchObject(session, info.resource, info, {
         kind,
@@ -191,15 +191,40 @@ function* patchApplied(session: Session, info: ResourceInfo, first: JsonObject):
 }
 
 /** For --overwrite=false. As in the real kubectl, the last-applied annotation counts too, so any change of the manifest conflicts. */
-function refuseConflicts(info: ResourceInfo, modified: JsonObject, live: JsonObject, patch: JsonObject): void {
+function refuseConflicts(
+  session: Session,
+  info: ResourceInfo,
+  modified: JsonObject,
+  live: JsonObject,
+  patch: JsonObject,
+): void {
   const changes = twoWayPatch(info.resource, originalOf(live), live).body;
   if (!haveConflicts(patch, changes)) return;
+  const reason = `patch:\n${toYaml(patch)}\nconflicts with changes made from original to current:\n${toYaml(changes)}`;
+  throw unbuiltPatchError(session, info, patchProblem(modified, live, reason));
+}
+
+/** A kind in lower case finds its resource but no schema, so kubectl builds a merge patch, which must not change the kind. */
+export function changedKindProblem(
+  info: ResourceInfo,
+  modified: JsonObject,
+  live: JsonObject,
+): KubectlError | undefined {
+  const kind = text(modified, 'kind');
+  if (kind === info.resource.kind) return undefined;
+  const { body } = threeWayPatch({ ...info.resource, kind }, originalOf(live), modified, live);
+  return patchProblem(modified, live, `precondition failed for: ${goText(body)}`);
+}
+
+function patchProblem(modified: JsonObject, live: JsonObject, reason: string): KubectlError {
   const versions = Object.entries({ original: originalOf(live), modified, current: live }).map(
     ([name, object]) => `${name}:\n${compactJson(object)}\n\n`,
   );
-  throw new KubectlError(
-    `error when applying patch:\n\nto:\n${describeInfo(info)}\nfor: "${info.source}": error when patching "${info.source}": creating patch with:\n${versions.join('')}for: patch:\n${toYaml(patch)}\nconflicts with changes made from original to current:\n${toYaml(changes)}`,
-  );
+  return new KubectlError(`creating patch with:\n${versions.join('')}for: ${reason}`);
+}
+
+function unbuiltPatchError(session: Session, info: ResourceInfo, problem: KubectlError): unknown {
+  return patchError(dryRunOf(session) === 'client' ? problem : withSource(problem, 'patching', info.source), info, '');
 }
 
 function patchError(error: unknown, info: ResourceInfo, patch: string): unknown {

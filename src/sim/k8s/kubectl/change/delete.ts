@@ -171,6 +171,7 @@ function* confirmed(session: Session, infos: readonly ResourceInfo[]): Task<bool
 
 export const deleteCommand: Subcommand = {
   name: 'delete',
+  suggestedFor: ['rm', 'remove'],
   short: 'Delete resources by file names, stdin, resources and names, or by resources and label selector',
   usage: 'kubectl delete ([-f FILENAME] | [-k DIRECTORY] | TYPE [(NAME | -l label | --all)]) [options]',
   examples: [

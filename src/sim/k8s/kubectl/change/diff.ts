@@ -8,14 +8,14 @@ import type { JsonObject } from '../../../lib/is-record.ts';
 import { formatMicroTime } from '../../../lib/time/time.ts';
 import { unifiedDiff } from '../../../lib/unified-diff.ts';
 import { pathOf, type Resource } from '../discovery.ts';
-import { KubectlError, StatusError, throwAll } from '../errors.ts';
+import { KubectlError, StatusError, throwAll, withSource } from '../errors.ts';
 import { withoutManagedFields } from '../output/printers.ts';
 import { toYaml } from '../output/yaml.ts';
 import { queryOf, type ResourceInfo, select } from '../resources.ts';
 import type { Session } from '../session.ts';
 import { FILE_FLAGS, type Subcommand } from '../subcommand.ts';
 import type { Task } from '../task.ts';
-import { originalOf } from './apply.ts';
+import { changedKindProblem, originalOf } from './apply.ts';
 import { asApplied, patchObject } from './changes.ts';
 import { allowedResources, forEachLeftOver } from './prune.ts';
 import { threeWayPatch } from './strategic.ts';
@@ -44,7 +44,11 @@ function* run(session: Session): Task<number> {
     const shown = (object: JsonObject | undefined, other: JsonObject | undefined, side: string): string => {
       if (object === undefined) return '';
       const whole = session.flags.is('show-managed-fields') ? object : withoutManagedFields(object);
-      return toYaml(kind === 'Secret' ? withoutSecrets(whole, record(other, 'data'), side) : whole);
+      return toYaml(
+        kind === 'Secret' && !session.flags.is('show-secrets')
+          ? withoutSecrets(whole, record(other, 'data'), side)
+          : whole,
+      );
     };
     const [before, after] = [`${liveDirectory}/${name}`, `${mergedDirectory}/${name}`];
     const text = unifiedDiff(shown(live, merged, 'before'), shown(merged, live, 'after'));
@@ -106,6 +110,8 @@ function* mergedOf(session: Session, info: ResourceInfo, live: JsonObject | unde
       query,
       body: info.object,
     });
+  const problem = changedKindProblem(info, asApplied(info.object), live);
+  if (problem !== undefined) throw withSource(problem, 'patching', info.source);
   // Unlike `apply`, `diff` does not update the last-applied annotation.
   const { kind, body } = threeWayPatch(info.resource, originalOf(live), asApplied(info.object), live);
   return Object.keys(body).length === 0
@@ -131,6 +137,8 @@ export const diffCommand: Subcommand = {
     "l selector=''",
     'server-side=false',
     'show-managed-fields=false',
+    'show-secrets=false',
   ],
+  flagHelp: { 'show-secrets': 'Show the values of Secrets instead of asterisks.' },
   run: diff,
 };

@@ -90,6 +90,9 @@ function* run(
   const { flags } = session;
   const local = flags.is('local');
   const print = yield* resultPrinter(session);
+  if (flags.is('list') && flags.text('output') !== '') {
+    throw new KubectlError('--list and --output may not be specified together');
+  }
   if (flags.is('all') && flags.text('selector') !== '') {
     throw new KubectlError('cannot set --all and --selector at the same time');
   }
@@ -100,16 +103,18 @@ function* run(
   }
   for (const info of infos) {
     yield* collect(failures, function* () {
-      if (flags.is('list')) {
-        listing(session, info, field, single);
-        return;
+      const isSent = !local && !flags.is('list') && dryRunOf(session) !== 'client';
+      if (isSent && field === 'labels') {
+        const missing = edit.remove.filter((key) => !(key in record(info.object, 'metadata', field)));
+        for (const key of missing) session.out(`label "${key}" not found.\n`);
       }
       const outcome = edited(session, info, field, edit);
+      if (flags.is('list')) {
+        listing(session, { ...info, object: outcome.object }, field, single);
+        return;
+      }
       const changed = outcome.added + outcome.removed > 0 || flags.is('record');
-      const result =
-        changed && !local && dryRunOf(session) !== 'client'
-          ? yield* send(session, info, outcome.object)
-          : outcome.object;
+      const result = changed && isSent ? yield* send(session, info, outcome.object) : outcome.object;
       print(result, operation(outcome), info.resource);
     });
   }
@@ -127,9 +132,6 @@ function listing(session: Session, info: ResourceInfo, field: string, single: bo
 
 function edited(session: Session, info: ResourceInfo, field: 'labels' | 'annotations', edit: Edit): EditResult {
   const current = record(info.object, 'metadata', field);
-  if (field === 'labels') {
-    for (const key of edit.remove) if (!(key in current)) session.out(`label "${key}" not found.\n`);
-  }
   if (!session.flags.is('overwrite')) {
     const isFree = (key: string) => field === 'annotations' && key === 'kubernetes.io/change-cause';
     const clashes = [...edit.set].filter(([key, value]) => key in current && current[key] !== value && !isFree(key));
@@ -187,7 +189,9 @@ export const annotateCommand: Subcommand = {
   ],
   flags: [
     ...PRINT_FLAGS,
-    ...FILE_FLAGS,
+    'f filename=[]',
+    "k kustomize=''",
+    'R recursive=true',
     'all=false',
     'A all-namespaces=false',
     "dry-run='none'",

@@ -14,7 +14,15 @@ import { collect, queryOf, type ResourceInfo, select } from '../resources.ts';
 import type { Session } from '../session.ts';
 import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from '../subcommand.ts';
 import type { Task } from '../task.ts';
-import { dryRunOf, type PatchKind, patchObject, type ResultPrinter, resultPrinter, writeQuery } from './changes.ts';
+import {
+  dryRunOf,
+  lastApplied,
+  type PatchKind,
+  patchObject,
+  type ResultPrinter,
+  resultPrinter,
+  writeQuery,
+} from './changes.ts';
 import {
   hasPodTemplate,
   historyOf,
@@ -86,6 +94,11 @@ function* rolloutUndo(session: Session): Task<undefined> {
   yield* targets(session, function* (info) {
     const { resource } = info;
     const { kind } = resource;
+    if (at(info.object, 'metadata', 'annotations', lastApplied) !== undefined) {
+      session.err(
+        `Warning: resource ${resource.name}/${info.name} was previously managed with 'kubectl apply'. Rolling back will not update the ${lastApplied} annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.\n`,
+      );
+    }
     if (!(kind in statusViewers)) {
       throw new KubectlError(
         hasPodTemplate(kind)

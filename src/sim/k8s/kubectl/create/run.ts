@@ -1,6 +1,6 @@
 /**
  * `kubectl run`.
- * @source staging/src/k8s.io/kubectl/pkg/cmd/run/run.go, pkg/generate/versioned/run.go
+ * @source staging/src/k8s.io/kubectl/pkg/cmd/run/run.go
  */
 
 import { nameOf, objects, record, text, withField } from '../../../lib/fields.ts';
@@ -8,60 +8,56 @@ import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
 import { parseYaml } from '../../../lib/yaml/values.ts';
 import { applyMergePatch } from '../../api/patch/patch.ts';
-import {
-  dryRunOf,
-  type ResultPrinter,
-  resultPrinter,
-  withCause,
-  withLastAppliedOfGenerated,
-  writeQuery,
-} from '../change/changes.ts';
+import { dryRunOf, resultPrinter, withCause, withLastAppliedOfGenerated, writeQuery } from '../change/changes.ts';
 import { requestDeletion } from '../change/delete.ts';
 import { badLocalPatch } from '../change/patch.ts';
 import { applyLocally } from '../change/strategic.ts';
-import { builtinResource, pathOf } from '../discovery.ts';
-import { KubectlError, RawExit, usageError } from '../errors.ts';
-import { deadlineAfter, waitDeleted, waitFor } from '../read/waiting.ts';
+import { builtinResource, kindName, pathOf } from '../discovery.ts';
+import { KubectlError, RawExit, throwAll, UsageError } from '../errors.ts';
+import type { Flags } from '../flags.ts';
+import { deadlineAfter, waitFor } from '../read/waiting.ts';
+import { collect } from '../resources.ts';
 import type { Session } from '../session.ts';
-import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from '../subcommand.ts';
+import { PRINT_FLAGS, type Subcommand } from '../subcommand.ts';
 import type { Task } from '../task.ts';
 import { attachOrLog, printLog } from '../troubleshoot/exec.ts';
 import { isFinished, isReady } from '../troubleshoot/target-pod.ts';
-import { atoi } from './create-generators.ts';
 import { labelsIn } from './generated-parts.ts';
 
 function* run(session: Session): Task<number> {
   const { flags } = session;
   if (!flags.changed('image')) throw new KubectlError('required flag(s) "image" not set');
-  const [name, ...args] = flags.args;
-  if (name === undefined || flags.argsBeforeDash === 0) throw usageError(session.command, 'NAME is required for run');
-  checkFlags(session);
-  const attaching =
-    flags.is('attach') ||
-    (flags.is('stdin') && !flags.changed('attach')) ||
-    (flags.is('tty') && !flags.changed('attach'));
+  const [name = '', ...args] = flags.args;
+  // Values that cannot be parsed are reported before those that do not fit together.
+  const generated = podOf(session, name, args);
   const dryRun = dryRunOf(session);
-  if (flags.is('rm') && !attaching)
-    throw usageError(session.command, '--rm should only be used for attached containers');
-  if (attaching && dryRun !== 'none') {
-    throw usageError(
-      session.command,
-      "--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)",
-    );
-  }
-  const pod = overridden(session, podOf(session, name, args));
   const print = yield* resultPrinter(session, true);
-  if (flags.is('expose')) yield* exposePod(session, name, print);
-  const created = dryRun === 'client' ? withNamespace(session, pod) : yield* createObject(session, pod);
-  if (!attaching) {
-    print(created, 'created');
+  checkFlags(session);
+  const create = function* (object: JsonObject): Task<JsonObject> {
+    return dryRun === 'client' ? withNamespace(session, object) : yield* createObject(session, object);
+  };
+  const pod = yield* create(overridden(session, generated));
+  const created = [pod];
+  const failures: KubectlError[] = [];
+  if (flags.is('expose')) {
+    yield* collect(failures, function* () {
+      created.push(yield* create(serviceOf(flags, name)));
+    });
+  }
+  if (!isAttaching(flags)) {
+    for (const object of created) print(object, 'created');
+    throwAll(failures);
     return 0;
   }
   try {
-    return yield* attachAndWait(session, created);
+    return yield* attachAndWait(session, pod);
   } finally {
-    if (flags.is('rm')) yield* removePod(session, created);
+    if (flags.is('rm')) for (const object of created) yield* remove(session, object);
   }
+}
+
+function isAttaching(flags: Flags): boolean {
+  return flags.changed('attach') ? flags.is('attach') : flags.is('stdin');
 }
 
 const IMAGE_NAME = steadyRegex(/^[a-z0-9]+([._-]*[a-z0-9]+|[:/.][a-zA-Z0-9._-]+|@sha256:[a-f0-9]{64})*$/i);
@@ -72,39 +68,72 @@ export function isImageName(name: string): boolean {
 
 function checkFlags(session: Session): void {
   const { flags } = session;
-  const wrong = (message: string): KubectlError => usageError(session.command, message);
-  if (flags.text('image') === '') throw new KubectlError('--image is required');
-  if (!isImageName(flags.text('image')))
-    throw new KubectlError(`Invalid image name ${JSON.stringify(flags.text('image'))}: invalid reference format`);
-  if (flags.is('tty') && !flags.is('stdin')) throw wrong('-i/--stdin is required for containers with -t/--tty=true');
-  if (flags.is('expose') && flags.text('port') === '') throw wrong('--port must be set when exposing a service');
-  if (!['Always', 'OnFailure', 'Never', ''].includes(flags.text('restart')))
-    throw wrong(`invalid restart policy: ${flags.text('restart')}`);
-  if (!['', 'Always', 'IfNotPresent', 'Never'].includes(flags.text('image-pull-policy'))) {
-    throw wrong(`invalid image pull policy: ${flags.text('image-pull-policy')}`);
+  const image = flags.text('image');
+  const port = flags.text('port');
+  if (flags.args.length === 0 || flags.argsBeforeDash === 0) throw new UsageError('NAME is required for run');
+  if (image === '') throw new KubectlError('--image is required');
+  if (!isImageName(image))
+    throw new KubectlError(`invalid image name ${JSON.stringify(image)}: invalid reference format`);
+  if (flags.is('tty') && !flags.is('stdin'))
+    throw new UsageError('-i/--stdin is required for containers with -t/--tty=true');
+  if (flags.is('expose') && port === '') throw new UsageError('--port must be set when exposing a service');
+  if (!/^([+-]?\d+)?$/.test(port)) throw new UsageError('--port must be a number');
+  if (flags.is('rm') && !isAttaching(flags)) throw new UsageError('--rm should only be used for attached containers');
+  if (isAttaching(flags) && dryRunOf(session) !== 'none') {
+    throw new UsageError(
+      "--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)",
+    );
   }
+}
+
+const RESTART_POLICIES = ['Always', 'OnFailure', 'Never'];
+const PULL_POLICIES = ['Always', 'IfNotPresent', 'Never'];
+
+function restartPolicyOf(flags: Flags): string {
+  const policy = checkedPolicy('restart', flags.text('restart'), RESTART_POLICIES);
+  return policy || (flags.is('stdin') ? 'OnFailure' : 'Always');
+}
+
+function checkedPolicy(what: string, given: string, valid: readonly string[]): string {
+  if (given === '' || valid.includes(given)) return given;
+  throw new UsageError(`invalid ${what} policy: ${given}, valid values are: ${valid.join(', ')}`);
+}
+
+function annotationsOf(flags: Flags): Record<string, string> {
+  const pairs = flags.list('annotations');
+  const invalid = pairs.filter((each) => each.indexOf('=') < 1);
+  if (invalid.length > 0) throw new KubectlError(`invalid annotations format: ${invalid.join(', ')}`);
+  return Object.fromEntries(pairs.map((each) => [each.slice(0, each.indexOf('=')), each.slice(each.indexOf('=') + 1)]));
+}
+
+function variableIn(pair: string): JsonObject {
+  const equals = pair.indexOf('=');
+  const name = pair.slice(0, Math.max(equals, 0));
+  const value = pair.slice(equals + 1);
+  if (!/^[-._a-zA-Z][-._a-zA-Z0-9]*$/.test(name) || name === '.' || name.startsWith('..'))
+    throw new KubectlError(`invalid env: ${pair}`);
+  return { name, ...(value === '' ? {} : { value }) };
+}
+
+function labelsOf(flags: Flags, name: string): Record<string, string> {
+  return flags.text('labels') === '' ? { run: name } : labelsIn(flags.text('labels'));
 }
 
 /** The pod, with fields in the order of the API's structs. */
 function podOf(session: Session, name: string, args: readonly string[]): JsonObject {
   const { flags } = session;
-  const labels = flags.text('labels') === '' ? { run: name } : labelsIn(flags.text('labels'));
-  const annotations = Object.fromEntries(
-    flags.list('annotations').map((each) => [each.slice(0, each.indexOf('=')), each.slice(each.indexOf('=') + 1)]),
-  );
+  const annotations = annotationsOf(flags);
+  const labels = labelsOf(flags, name);
+  const env = flags.list('env').map(variableIn);
+  const restartPolicy = restartPolicyOf(flags);
+  const policy = checkedPolicy('image pull', flags.text('image-pull-policy'), PULL_POLICIES);
   const port = flags.text('port');
-  const env = flags.list('env').map((each) => {
-    const equals = each.indexOf('=');
-    if (equals === -1) throw new KubectlError(`invalid env: ${each}`);
-    return { name: each.slice(0, equals), value: each.slice(equals + 1) };
-  });
-  const policy = flags.text('image-pull-policy');
   const interactive = flags.is('stdin');
   const container: JsonObject = {
     name,
     image: flags.text('image'),
     ...(args.length === 0 ? {} : flags.is('command') ? { command: args } : { args }),
-    ...(port === '' ? {} : { ports: [{ containerPort: atoi(port) }] }),
+    ...(port === '' ? {} : { ports: [{ containerPort: Number(port) }] }),
     ...(env.length === 0 ? {} : { env }),
     resources: {},
     ...(policy === '' ? {} : { imagePullPolicy: policy }),
@@ -117,7 +146,7 @@ function podOf(session: Session, name: string, args: readonly string[]): JsonObj
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: { name, labels, ...(Object.keys(annotations).length === 0 ? {} : { annotations }) },
-    spec: { containers: [container], restartPolicy: flags.text('restart') || 'Always', dnsPolicy: 'ClusterFirst' },
+    spec: { containers: [container], restartPolicy, dnsPolicy: 'ClusterFirst' },
     status: {},
   };
 }
@@ -157,23 +186,16 @@ export function* createObject(session: Session, object: JsonObject): Task<JsonOb
   });
 }
 
-function* exposePod(session: Session, name: string, print: ResultPrinter): Task<void> {
-  const port = Number(session.flags.text('port'));
-  const labels = session.flags.text('labels') === '' ? { run: name } : labelsIn(session.flags.text('labels'));
-  const own = session.flags.text('labels') === '' ? {} : { labels };
-  const service: JsonObject = {
+function serviceOf(flags: Flags, name: string): JsonObject {
+  const port = Number(flags.text('port'));
+  const labels = labelsOf(flags, name);
+  return {
     apiVersion: 'v1',
     kind: 'Service',
-    metadata: { name, ...own },
+    metadata: { name, ...(flags.text('labels') === '' ? {} : { labels }) },
     spec: { ports: [{ protocol: 'TCP', port, targetPort: port }], selector: labels },
     status: { loadBalancer: {} },
   };
-  print(
-    dryRunOf(session) === 'client' ? withNamespace(session, service) : yield* createObject(session, service),
-    'created',
-  );
-  // The real kubectl prints an additional `---` here.
-  if (session.flags.text('output') === 'yaml') session.out('---\n');
 }
 
 function* attachAndWait(session: Session, created: JsonObject): Task<number> {
@@ -192,7 +214,7 @@ function* attachAndWait(session: Session, created: JsonObject): Task<number> {
   const container = text(objects(ready, 'spec', 'containers')[0], 'name');
   yield* printLog(session, ready, container);
   if (!isFinished(ready)) yield* attachOrLog(session, ready, container);
-  const policy = session.flags.text('restart');
+  const policy = restartPolicyOf(session.flags);
   if (session.flags.is('leave-stdin-open') || (policy !== 'Never' && policy !== 'OnFailure')) return 0;
   const ended = yield* waitFor(
     session,
@@ -216,19 +238,18 @@ function exitStatus(pod: JsonObject | undefined, namespace: string, name: string
   throw new RawExit(`pod ${namespace}/${name} terminated (${text(state, 'reason')})\n${text(state, 'message')}`, code);
 }
 
-function* removePod(session: Session, created: JsonObject): Task<void> {
-  const resource = yield* session.mapping('pods');
+function* remove(session: Session, created: JsonObject): Task<void> {
+  const resource = builtinResource(created);
   const namespace = text(created, 'metadata', 'namespace') || session.namespace;
   const name = nameOf(created);
   try {
-    const uid = yield* requestDeletion(
+    yield* requestDeletion(
       session,
       { resource, namespace, name },
       { gracePeriod: -1, force: false, cascade: 'Background', dryRun: 'none' },
     );
-    if (!session.flags.is('quiet')) session.out(`pod "${name}" deleted from ${namespace} namespace\n`);
-    if (session.flags.is('wait'))
-      yield* waitDeleted(session, { resource, namespace, name, deadlineMs: deadlineAfter(session, 0) }, uid);
+    if (!session.flags.is('quiet'))
+      session.out(`${kindName(resource)} "${name}" deleted from ${namespace} namespace\n`);
   } catch (error) {
     if (!(error instanceof KubectlError)) throw error;
   }
@@ -261,11 +282,14 @@ export const runCommand: Subcommand = {
   ],
   flags: [
     ...PRINT_FLAGS,
-    ...FILE_FLAGS,
+    'f !filename=[]',
+    "k kustomize=''",
+    'R recursive=false',
     'annotations=[]',
     'attach=false',
     "cascade='background'",
     'command=false',
+    "detach-keys='ctrl-p,ctrl-q'",
     "dry-run='none'",
     'env=[]',
     'expose=false',

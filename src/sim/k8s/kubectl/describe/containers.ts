@@ -107,7 +107,7 @@ function probeText(probe: JsonObject): string {
   const number = (field: string): number => integer(probe, field);
   const attributes =
     `delay=${number('initialDelaySeconds')}s timeout=${number('timeoutSeconds')}s period=${number('periodSeconds')}s ` +
-    `#success=${number('successThreshold')} #failure=${number('failureThreshold')}`;
+    `successThreshold=${number('successThreshold')} failureThreshold=${number('failureThreshold')}`;
   if (has(probe, 'exec')) return `exec [${texts(probe, 'exec', 'command').join(' ')}] ${attributes}`;
   if (has(probe, 'httpGet')) {
     const get = record(probe, 'httpGet');

@@ -102,11 +102,12 @@ function* describe(session: Session): Task<undefined> {
   const selection = yield* select(session, query);
   const { infos, errors } = selection;
   if (yield* describedByPrefix(session, selection)) return undefined;
+  const withEvents = showsEvents(session, errors.length === 0 && infos.length === 1);
   let first = true;
   const failures: KubectlError[] = [];
   for (const info of infos) {
     yield* collect(failures, function* () {
-      session.out(`${first ? '' : '\n\n'}${yield* describeOne(session, info)}`);
+      session.out(`${first ? '' : '\n\n'}${yield* describeOne(session, info, withEvents)}`);
       first = false;
     });
   }
@@ -127,28 +128,38 @@ function* describedByPrefix(session: Session, { infos, errors }: Selection): Tas
   if (!(error instanceof StatusError) || !error.isNotFound || errors.length > 1 || type.includes('/')) return false;
   const all = yield* select(session, { ...queryOf(session, [type]), bareTypes: true });
   const matching = all.infos.filter((info) => nameOf(info.object).startsWith(prefix));
-  for (const info of matching) session.out(`${yield* describeOne(session, info)}\n`);
+  const withEvents = showsEvents(session, false);
+  for (const info of matching) session.out(`${yield* describeOne(session, info, withEvents)}\n`);
   return matching.length > 0;
 }
 
-function* describeOne(session: Session, info: ResourceInfo): Task<string> {
+/** Unless the flag is given, only a single object has its events. One that is found by the start of its name does not count. */
+function showsEvents({ flags }: Session, isSingle: boolean): boolean {
+  return flags.changed('show-events') ? flags.is('show-events') : isSingle;
+}
+
+function* describeOne(session: Session, info: ResourceInfo, withEvents: boolean): Task<string> {
   const subject = new DescribeTarget(session, info.object);
-  if (session.flags.is('show-events')) yield* subject.loadEvents();
+  if (withEvents) yield* subject.loadEvents();
   yield* settled((describers[`${info.resource.kind}.${info.resource.group}`] ?? describeGeneric)(subject));
   return subject.w.finish();
 }
 
 export const describeCommand: Subcommand = {
   name: 'describe',
+  suggestedFor: ['inspect'],
   short: 'Show details of a specific resource or group of resources',
   usage: 'kubectl describe (-f FILENAME | TYPE [NAME_PREFIX | -l label] | TYPE/NAME) [options]',
   examples: [
     ['Show the state of a pod and its events', 'kubectl describe pod menu'],
-    ['Do so for every pod with a label', 'kubectl describe pods -l app=web'],
+    ['Do so for every pod with a label', 'kubectl describe pods -l app=web --show-events'],
     ['Show the taints of a node and what its pods request', 'kubectl describe node node-1'],
   ],
   flags: [...FILE_FLAGS, 'A all-namespaces=false', 'chunk-size=500', "l selector=''", 'show-events=true'],
-  flagHelp: { 'show-events': 'Show the events about the object.' },
+  flagHelp: {
+    'show-events':
+      'Show the events about each object. Without this flag, several objects or a prefix of a name get none.',
+  },
   completes: 'resource',
   run: describe,
 };

@@ -41,15 +41,16 @@ function content(w: DescribeWriter, level: number, object: JsonObject, prefix: s
   }
 }
 
-/** `lastTransitionTime` → `Last Transition Time`, `apiVersion` → `API Version`, `podIP` → `Pod Ip`. */
+/** `lastTransitionTime` → `Last Transition Time`, `apiVersion` → `API Version`, `podCIDRs` → `Pod CIDRs`. */
 function labelFor(field: string): string {
   if (!/^[\p{L}-]+$/u.test(field)) return field;
-  const parts = field.match(/\p{Lu}+(?=\p{Lu}\p{Ll})|\p{Lu}?\p{Ll}+|\p{Lu}+|-/gu) ?? [field];
-  return parts
-    .map((part) =>
-      ['API', 'URL', 'UID', 'OSB', 'GUID'].includes(part.toUpperCase())
-        ? part.toUpperCase()
-        : part.slice(0, 1).toUpperCase() + part.slice(1).toLowerCase(),
+  // An acronym stays together with the word after it, which may be only a plural's `s`.
+  const words = field.match(/\p{Lu}{3,}\p{Ll}+|\p{Lu}(?=\p{Lu}\p{Ll})|\p{Lu}?\p{Ll}+|\p{Lu}+|-+/gu) ?? [field];
+  return words
+    .map((word) =>
+      ['API', 'URL', 'UID', 'GUID'].includes(word.toUpperCase())
+        ? word.toUpperCase()
+        : word.slice(0, 1).toUpperCase() + word.slice(1),
     )
     .join(' ');
 }

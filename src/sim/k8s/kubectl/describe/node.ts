@@ -17,7 +17,7 @@ import { quantityMilliValue, quantityValue } from '../../api/quantity.ts';
 import { StatusError } from '../errors.ts';
 import type { Task } from '../task.ts';
 import { add, podTotals, type Totals } from '../troubleshoot/pod-resources.ts';
-import { type DescribeTarget, heading } from './source.ts';
+import { type DescribeTarget, heading, orNone } from './source.ts';
 import { taintText } from './writer.ts';
 
 export function* describeNode(subject: DescribeTarget): Task<void> {
@@ -45,6 +45,7 @@ export function* describeNode(subject: DescribeTarget): Task<void> {
     if (entries.length > 0) w.write(0, `${title}:\n`);
     for (const [name, quantity] of entries) w.field(name, quantity, 1);
   }
+  yield* resourceSlices(subject);
   systemInfo(subject);
   if (text(node, 'spec', 'podCIDR') !== '') w.field('PodCIDR', text(node, 'spec', 'podCIDR'));
   if (texts(node, 'spec', 'podCIDRs').length > 0) w.field('PodCIDRs', texts(node, 'spec', 'podCIDRs').join(','));
@@ -94,6 +95,27 @@ function* lease(subject: DescribeTarget): Task<void> {
   }
 }
 
+const MAX_POOLS = 10;
+
+/** Sums up the devices that only this node has, by driver and pool. */
+function* resourceSlices(subject: DescribeTarget): Task<void> {
+  const { w, object: node } = subject;
+  const fieldSelector = `spec.nodeName=${nameOf(node)}`;
+  const slices = yield* orNone(subject.list('resourceslices.resource.k8s.io', '', { fieldSelector }));
+  if (slices.length === 0) return;
+  const poolOf = (slice: JsonObject) => [text(slice, 'spec', 'driver'), text(slice, 'spec', 'pool', 'name')];
+  const keys = [...new Set(slices.map((slice) => poolOf(slice).join('/')))].sort(compareText);
+  w.write(0, 'Node-Local ResourceSlices:\n');
+  w.row(1, 'Driver', 'Pool', 'Slices', 'Devices');
+  w.row(1, '------', '----', '------', '-------');
+  for (const key of keys.slice(0, MAX_POOLS)) {
+    const own = slices.filter((slice) => poolOf(slice).join('/') === key);
+    const devices = own.flatMap((slice) => objects(slice, 'spec', 'devices'));
+    w.row(1, ...poolOf(own[0] ?? {}), String(own.length), String(devices.length));
+  }
+  if (keys.length > MAX_POOLS) w.write(1, `...and ${keys.length - MAX_POOLS} more pools\n`);
+}
+
 function systemInfo({ w, object: node }: DescribeTarget): void {
   w.write(0, 'System Info:\n');
   for (const [title, field] of [
@@ -106,7 +128,6 @@ function systemInfo({ w, object: node }: DescribeTarget): void {
     ['Architecture', 'architecture'],
     ['Container Runtime Version', 'containerRuntimeVersion'],
     ['Kubelet Version', 'kubeletVersion'],
-    ['Kube-Proxy Version', 'kubeProxyVersion'],
   ] as const) {
     w.field(title, text(node, 'status', 'nodeInfo', field), 1);
   }

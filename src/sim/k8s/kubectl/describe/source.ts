@@ -12,7 +12,7 @@ export class DescribeTarget {
   readonly session: Session;
   readonly object: JsonObject;
   readonly w: DescribeWriter;
-  /** Undefined with --show-events=false. */
+  /** Undefined if the events are not shown. */
   events: readonly JsonObject[] | undefined;
 
   constructor(session: Session, object: JsonObject) {

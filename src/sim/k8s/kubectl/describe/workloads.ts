@@ -84,6 +84,12 @@ export function* describeStatefulSet(subject: DescribeTarget): Task<void> {
   const selector = selectorText(at(object, 'spec', 'selector'));
   w.field('Selector', selector);
   w.metadata(object);
+  for (const [title, field] of [
+    ['Service Name', 'serviceName'],
+    ['Pod Management Policy', 'podManagementPolicy'],
+  ] as const) {
+    if (text(object, 'spec', field) !== '') w.field(title, text(object, 'spec', field));
+  }
   w.field(
     'Replicas',
     `${integer(object, 'spec', 'replicas')} desired | ${integer(object, 'status', 'replicas')} total`,
@@ -93,6 +99,12 @@ export function* describeStatefulSet(subject: DescribeTarget): Task<void> {
   if (has(rolling, 'partition')) {
     w.field('Partition', integer(rolling, 'partition'), 1);
     if (has(rolling, 'maxUnavailable')) w.field('MaxUnavailable', text(rolling, 'maxUnavailable'), 1);
+  }
+  const retention = at(object, 'spec', 'persistentVolumeClaimRetentionPolicy');
+  if (retention !== undefined) {
+    w.write(0, 'Persistent Volume Claim Retention Policy:\n');
+    w.field('WhenDeleted', text(retention, 'whenDeleted'), 1);
+    w.field('WhenScaled', text(retention, 'whenScaled'), 1);
   }
   w.field('Pods Status', yield* subject.podsStatus(selector));
   describePodTemplate(w, record(object, 'spec', 'template'));
@@ -181,6 +193,7 @@ export function describeCronJob(subject: DescribeTarget): void {
   w.field('Schedule', text(spec, 'schedule'));
   w.field('Concurrency Policy', text(spec, 'concurrencyPolicy'));
   w.field('Suspend', has(spec, 'suspend') ? (spec['suspend'] === true ? 'True' : 'False') : '<unset>');
+  w.field('Time Zone', orUnset(spec, 'timeZone'));
   w.field('Successful Job History Limit', orUnset(spec, 'successfulJobsHistoryLimit'));
   w.field('Failed Job History Limit', orUnset(spec, 'failedJobsHistoryLimit'));
   w.field('Starting Deadline Seconds', orUnset(spec, 'startingDeadlineSeconds', 's'));

@@ -33,7 +33,11 @@ function* clusterInfoDump(session: Session): Task<undefined> {
   const directory = flags.text('output-directory');
   const toFiles = directory !== '' && directory !== '-';
   const write = function* (name: string, content: string): Task<void> {
-    if (toFiles) yield* context.fs.writeFile(resolvePath(context, `${directory}/${name}`), content);
+    if (toFiles)
+      yield* (context.fs.writePrivateFile ?? context.fs.writeFile)(
+        resolvePath(context, `${directory}/${name}`),
+        content,
+      );
     else session.out(content);
   };
   const dump = function* (type: string, namespace: string, name: string) {

@@ -10,13 +10,16 @@ import { dereferenced, properties, structOf, typeText, within } from './explain-
 
 const WIDTH = 80;
 
-/** @returns undefined if the field does not exist */
+/**
+ * @param depth  how many levels of fields are listed, without descriptions; undefined: one level, with descriptions
+ * @returns undefined if the field does not exist
+ */
 export function explainPlain(
   document: JsonObject,
   { kind, group, version }: Resource,
   root: JsonObject,
   path: readonly string[],
-  isRecursive: boolean,
+  depth: number | undefined,
 ): string | undefined {
   let schema = root;
   for (const name of path) {
@@ -32,22 +35,22 @@ export function explainPlain(
   const prose = proseOf(document, schema).map((each) => wrapped(each, 5));
   const description = `DESCRIPTION:\n${prose.length === 0 ? '     <empty>\n' : prose.join('\n')}`;
   if (struct === undefined) return head + name + description;
-  return `${head}${name}${description}\nFIELDS:\n${fields(document, struct, 3, isRecursive, [])}`;
+  return `${head}${name}${description}\nFIELDS:\n${fields(document, struct, 3, depth, [])}`;
 }
 
 function fields(
   document: JsonObject,
   struct: JsonObject,
   indent: number,
-  isRecursive: boolean,
+  depth: number | undefined,
   seen: readonly JsonObject[],
 ): string {
   const pad = ' '.repeat(indent);
   const lines = properties(struct).map(([name, property]) => {
     const line = `${pad}${name}\t<${plainType(document, property)}>`;
     const inner = structOf(document, property);
-    if (isRecursive)
-      return `${line}\n${inner === undefined || seen.includes(inner) ? '' : fields(document, inner, indent + 3, true, [...seen, inner])}`;
+    if (depth !== undefined)
+      return `${line}\n${depth === 1 || inner === undefined || seen.includes(inner) ? '' : fields(document, inner, indent + 3, depth - 1, [...seen, inner])}`;
     const mark = texts(struct, 'required').includes(name) ? ' -required-' : '';
     return `${line}${mark}\n${wrapped(text(property, 'description'), indent + 2)}\n`;
   });

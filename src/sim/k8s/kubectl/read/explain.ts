@@ -7,6 +7,7 @@ import { objects, text, texts } from '../../../lib/fields.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
 import { pathOf, type Resource } from '../discovery.ts';
 import { KubectlError, RawExit } from '../errors.ts';
+import type { Flags } from '../flags.ts';
 import type { Session } from '../session.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { catching, type Task } from '../task.ts';
@@ -24,22 +25,31 @@ export function* explain(session: Session): Task<undefined> {
     );
   }
   if (more.length > 0) throw new KubectlError('We accept only this format: explain RESOURCE');
+  const depth = depthOf(flags);
   const output = flags.text('output');
   if (output !== 'plaintext' && output !== OLD) throw new KubectlError(`unrecognized format: ${output}`);
   const { resource, path } = yield* resolve(session, target);
   const { document, schema } = yield* schemaOf(session, resource);
   if (output === OLD) {
-    const description = explainPlain(document, resource, schema, path, flags.is('recursive'));
+    const description = explainPlain(document, resource, schema, path, depth);
     if (description === undefined) throw new KubectlError(`field "${path.at(-1) ?? ''}" does not exist`);
     session.out(description);
     return undefined;
   }
   const group = resource.group === '' ? '' : `GROUP:      ${resource.group}\n`;
   session.out(`${group}KIND:       ${resource.kind}\nVERSION:    ${resource.version}\n\n`);
-  const explained = describe({ document, recursive: flags.is('recursive') }, schema, path, new Set());
+  const explained = describe({ document, depth }, schema, path, new Set());
   if (explained === '') throw new KubectlError(`field "${path.at(-1) ?? ''}" does not exist`);
   session.out(`${explained}\n`);
   return undefined;
+}
+
+/** @returns how many levels of fields --recursive lists; undefined without that flag */
+function depthOf(flags: Flags): number | undefined {
+  const depth = flags.number('max-depth');
+  if (depth > 0 && !flags.is('recursive')) throw new KubectlError('--max-depth requires --recursive');
+  if (depth < 0) throw new KubectlError('--max-depth must be non-negative');
+  return flags.is('recursive') ? depth || Number.POSITIVE_INFINITY : undefined;
 }
 
 /** @returns completions of a field path such as `pods.spec.co` */
@@ -102,7 +112,8 @@ function* schemaOf(session: Session, resource: Resource): Task<ExplainedField> {
 
 interface Context {
   readonly document: JsonObject;
-  readonly recursive: boolean;
+  /** How many levels of fields are listed, without descriptions. Undefined: one level, with descriptions. */
+  readonly depth: number | undefined;
 }
 
 /** The field at the end of a path, with its description and the fields below it; empty if the field does not exist. */
@@ -113,7 +124,7 @@ function describe(context: Context, schema: JsonObject, path: readonly string[],
   if (name === undefined) {
     const prose = descriptionOf(context.document, resolved) || '<empty>';
     const fields = listing(context, resolved, 1, new Set());
-    return `DESCRIPTION:\n${indented(wrapped(prose, 76), 4)}\n${fields === '' ? '' : `FIELDS:\n${fields}`}`;
+    return `DESCRIPTION:\n${indented(wrapped(prose, 76), 4)}\n${externalDocs(resolved, 0, 76)}${fields === '' ? '' : `FIELDS:\n${fields}`}`;
   }
   if (ref !== '' && seen.has(ref)) return '';
   const property = at(resolved, 'properties', name);
@@ -140,11 +151,21 @@ function listing(context: Context, schema: JsonObject, level: number, seen: Read
     const line = `${name}\t<${typeText(context.document, property)}>${required.includes(name) ? ' -required-' : ''}`;
     const indent = level * 2;
     const head = `${indented(line, indent)}${shortChoices(property, indent)}\n`;
-    if (context.recursive) return head + listing(context, property, level + 1, next);
+    if (context.depth !== undefined)
+      return level < context.depth ? head + listing(context, property, level + 1, next) : head;
     const prose = text(property, 'description') || '<no description>';
-    return `${head}${indented(wrapped(prose, 78 - indent), indent + 2)}\n\n`;
+    return `${head}${indented(wrapped(prose, 78 - indent), indent + 2)}\n${externalDocs(property, indent + 2, 76 - indent)}\n`;
   });
   return [...own, ...within(resolved).map((inner) => listing(context, inner, level, next))].join('');
+}
+
+/** The link that a custom resource's schema may give for a field. */
+function externalDocs(schema: JsonObject, indent: number, width: number): string {
+  const prose = text(schema, 'externalDocs', 'description');
+  const url = text(schema, 'externalDocs', 'url');
+  const lines = [wrapped(prose, width), url && `URL: ${url}`].filter((line) => line !== '');
+  if (lines.length === 0) return '';
+  return `\n${indented('EXTERNAL DOCS:', indent)}\n${indented(lines.join('\n'), Math.max(indent + 2, 4))}\n`;
 }
 
 /** Descriptions of the schema and of its parts, one per line. */
@@ -196,10 +217,15 @@ export const explainCommand: Subcommand = {
   examples: [
     ['Read what a field means and what it contains', 'kubectl explain pod.spec.containers.readinessProbe'],
     ['List the names of all fields below one', 'kubectl explain networkpolicy.spec --recursive'],
+    ['List only two levels of fields', 'kubectl explain deployment.spec -R --max-depth=2'],
     ['Choose the API version', 'kubectl explain hpa.spec --api-version=autoscaling/v2'],
   ],
-  flags: ["api-version=''", "o output='plaintext'", 'recursive=false'],
-  flagHelp: { 'api-version': 'Explain the resource in this API version (group/version).' },
+  flags: ["api-version=''", 'max-depth=0', "o output='plaintext'", 'R recursive=false'],
+  flagHelp: {
+    'api-version': 'Explain the resource in this API version (group/version).',
+    'max-depth': 'With --recursive: how many levels of fields to list; 0 is all.',
+    recursive: 'List the fields of fields too, without descriptions.',
+  },
   completes: 'field',
   run: explain,
 };

@@ -38,6 +38,9 @@ function* get(session: Session): Task<number> {
   if (flags.is('show-labels') && output !== '' && output !== 'wide') {
     throw new KubectlError(`--show-labels option cannot be used with ${output} printer`);
   }
+  if (flags.list('label-columns').length > 0 && output.startsWith('custom-columns')) {
+    throw new KubectlError(`--label-columns option cannot be used with ${output} printer`);
+  }
   const watching = flags.is('watch') || flags.is('watch-only');
   if (watching) session.context.follow?.();
   if (flags.is('output-watch-events') && !watching) {
@@ -291,6 +294,7 @@ function* followChanges(session: Session, query: ResourceQuery, resource: Resour
 
 export const getCommand: Subcommand = {
   name: 'get',
+  suggestedFor: ['list', 'ls'],
   short: 'Display one or many resources',
   usage:
     'kubectl get [(-o|--output=)json|yaml|kyaml|name|go-template|go-template-file|template|templatefile|jsonpath|jsonpath-as-json|jsonpath-file|custom-columns|custom-columns-file|wide] (TYPE[.VERSION][.GROUP] [NAME | -l label] | TYPE[.VERSION][.GROUP]/NAME ...) [flags] [options]',

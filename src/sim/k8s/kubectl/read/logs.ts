@@ -3,17 +3,17 @@
  * @source staging/src/k8s.io/kubectl/pkg/cmd/logs/logs.go, polymorphichelpers/logsforobject.go
  */
 
-import { nameOf, namespaceOf } from '../../../lib/fields.ts';
+import { nameOf, namespaceOf, withField } from '../../../lib/fields.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
 import { goTimeProblem } from '../../../lib/time/go-time-errors.ts';
 import { isFailure } from '../client.ts';
 import { pathOf } from '../discovery.ts';
-import { KubectlError, StatusError, throwAll, usageError } from '../errors.ts';
+import { Interrupted, KubectlError, StatusError, throwAll, usageError } from '../errors.ts';
 import { select } from '../resources.ts';
 import { type Session, statusErrorOf } from '../session.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { concurrently, follow, type Task } from '../task.ts';
-import { containerFor, containersOf, podSelector, podsOf } from '../troubleshoot/target-pod.ts';
+import { annotatedContainer, containerFor, containersOf, podSelector, podsOf } from '../troubleshoot/target-pod.ts';
 
 interface Source {
   readonly pod: JsonObject;
@@ -80,17 +80,23 @@ function* selectedPods(session: Session): Task<JsonObject[]> {
 function sourcesOf(session: Session, pods: readonly JsonObject[]): Source[] {
   const { flags } = session;
   const wanted = flags.args[1] ?? flags.text('container');
-  const all = flags.is('all-pods');
   return pods.flatMap((pod) => {
     const places = containersOf(pod);
-    if (wanted !== '' && !places.some((place) => place.name === wanted))
-      throw new KubectlError(`container ${wanted} is not valid for pod ${nameOf(pod)}`);
-    if (!flags.is('all-containers')) return [{ pod, container: wanted || containerFor(session, pod, all) }];
+    if (!flags.is('all-containers')) return [{ pod, container: loggedContainer(session, pod, wanted) }];
     const ordered = ['initContainers', 'containers', 'ephemeralContainers'].flatMap((list) =>
       places.filter((place) => place.list === list),
     );
     return ordered.map((place) => ({ pod, container: place.name }));
   });
+}
+
+/** Unlike the other commands, `logs` goes on with the first container if the annotation names a missing one. */
+function loggedContainer(session: Session, pod: JsonObject, named: string): string {
+  const annotated = annotatedContainer(pod);
+  const isMissing = named === '' && annotated !== '' && !containersOf(pod).some(({ name }) => name === annotated);
+  if (isMissing) session.err(`Default container name "${annotated}" not found in pod ${nameOf(pod)}\n`);
+  const usable = isMissing ? withField(pod, ['metadata', 'annotations'], undefined) : pod;
+  return containerFor(session, usable, named, session.flags.is('all-pods'));
 }
 
 function* podsOfTarget(session: Session, target: string): Task<JsonObject[]> {
@@ -135,7 +141,27 @@ function queryOf(session: Session, container: string): Record<string, string> {
   return query;
 }
 
-function* consume(session: Session, { pod, container }: Source): Task<void> {
+/** With --follow, asks again each second while the server refuses, for example because the container has not started. */
+function* consume(session: Session, source: Source): Task<void> {
+  const { flags, connection, context } = session;
+  const deadlineMs = connection.now() + flags.durationMs('pod-running-timeout');
+  for (;;) {
+    try {
+      return yield* printLogOf(session, source);
+    } catch (error) {
+      if (!(error instanceof KubectlError)) throw error;
+      if (flags.is('ignore-errors')) return session.out(`error: ${error.message}\n`);
+      if (!flags.is('follow') || context.signal?.aborted === true) throw error;
+      session.err(`${error.message}\n`);
+      if (!(error instanceof StatusError)) throw error;
+    }
+    yield* connection.sleep(Math.max(0, Math.min(1000, deadlineMs - connection.now())));
+    if (context.signal?.aborted) throw new Interrupted();
+    if (connection.now() >= deadlineMs) throw new KubectlError('context deadline exceeded');
+  }
+}
+
+function* printLogOf(session: Session, { pod, container }: Source): Task<void> {
   const { flags } = session;
   const resource = yield* session.mapping('pods');
   const prefixed = flags.is('prefix') || flags.is('all-pods');
@@ -146,21 +172,16 @@ function* consume(session: Session, { pod, container }: Source): Task<void> {
     path: pathOf(resource, namespaceOf(pod) || session.namespace, nameOf(pod), 'log'),
     query: queryOf(session, container),
   };
-  try {
-    if (!flags.is('follow')) {
-      const body = yield* session.request(request);
-      print(typeof body === 'string' ? body : '');
-      return;
-    }
-    const chunks = session.connection.stream({ ...request, headers: session.headers });
-    yield* follow(chunks, (chunk) => {
-      if (typeof chunk === 'string') print(chunk);
-      else throw isFailure(chunk) ? session.streamError(chunk, request) : statusErrorOf(chunk);
-    });
-  } catch (error) {
-    if (!flags.is('ignore-errors') || !(error instanceof KubectlError)) throw error;
-    session.out(`error: ${error.message}\n`);
+  if (!flags.is('follow')) {
+    const body = yield* session.request(request);
+    print(typeof body === 'string' ? body : '');
+    return;
   }
+  const chunks = session.connection.stream({ ...request, headers: session.headers });
+  yield* follow(chunks, (chunk) => {
+    if (typeof chunk === 'string') print(chunk);
+    else throw isFailure(chunk) ? session.streamError(chunk, request) : statusErrorOf(chunk);
+  });
 }
 
 /** Adds the prefix to every line, even if a line arrives in several chunks. */

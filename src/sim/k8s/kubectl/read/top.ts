@@ -209,6 +209,7 @@ const topPodCommand: Subcommand = {
 
 export const topCommand: Subcommand = {
   name: 'top',
+  suggestedFor: ['stats'],
   short: 'Display resource (CPU/memory) usage',
   usage: 'kubectl top [flags] [options]',
   examples: [

@@ -25,7 +25,7 @@ type Condition =
 function* wait(session: Session): Task<undefined> {
   const { flags } = session;
   const conditions = flags.list('for').map(parseCondition);
-  if (conditions.length === 0) throw new KubectlError('unrecognized condition: ""');
+  if (conditions.length === 0) throw new KubectlError('unrecognized condition: []');
   const timeoutMs = flags.durationMs('timeout');
   const deadlineMs = session.connection.now() + (timeoutMs < 0 ? 168 * 3600 * 1000 : timeoutMs);
   const query = { ...queryOf(session, flags.args), latest: true };

@@ -14,11 +14,12 @@ import {
 import { byteLength } from '../../../lib/bytes.ts';
 import { isFailure } from '../client.ts';
 import { pathOf } from '../discovery.ts';
-import { KubectlError, RawExit, StatusError, UnreachableError, UsageError } from '../errors.ts';
+import { KubectlError, RawExit, UnreachableError, UsageError } from '../errors.ts';
 import { resolvePath } from '../paths.ts';
 import type { Session } from '../session.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { settled, type Task } from '../task.ts';
+import { streamRefusal } from './exec.ts';
 import { containerFor } from './target-pod.ts';
 
 interface CopyLocation {
@@ -122,7 +123,7 @@ function* run(session: Session, { namespace, pod: name }: CopyLocation, command:
   let complaints = '';
   const result = yield* session.connection.exec({
     path: pathOf(pods, namespace, name, 'exec'),
-    container: session.flags.text('container') || containerFor(session, pod, command[0] === 'test'),
+    container: containerFor(session, pod, session.flags.text('container'), command[0] === 'test'),
     command,
     stdin,
     tty: false,
@@ -139,8 +140,7 @@ function* run(session: Session, { namespace, pod: name }: CopyLocation, command:
   if (isFailure(result)) throw new UnreachableError(result.error, server, 'POST', server);
   // If the container refuses `test -d`, `tar` may still work.
   if (command[0] === 'test') return { output, complaints, exitCode: 1 };
-  const refused = new StatusError(result.status);
-  throw refused.reason === 'InternalError' ? new KubectlError(refused.message) : refused;
+  throw streamRefusal(result.status);
 }
 
 export const cpCommand: Subcommand = {

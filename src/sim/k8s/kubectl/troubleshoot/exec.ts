@@ -7,7 +7,7 @@ import { nameOf, namespaceOf, objects, record, text } from '../../../lib/fields.
 import type { JsonObject } from '../../../lib/is-record.ts';
 import { isFailure } from '../client.ts';
 import { pathOf } from '../discovery.ts';
-import { KubectlError, RawExit, StatusError, UnreachableError, usageError } from '../errors.ts';
+import { KubectlError, RawExit, RewordedError, UnreachableError, usageError } from '../errors.ts';
 import type { Session } from '../session.ts';
 import type { Subcommand } from '../subcommand.ts';
 import type { Task } from '../task.ts';
@@ -18,7 +18,8 @@ export function* exec(session: Session): Task<number> {
   const { args, argsBeforeDash } = flags;
   const target = argsBeforeDash === 0 ? '' : (args[0] ?? '');
   const command = argsBeforeDash > -1 ? args.slice(argsBeforeDash) : [];
-  if (argsBeforeDash === -1 && args.length > 1) {
+  const mostArgs = flags.list('filename').length === 0 ? 1 : 0;
+  if (argsBeforeDash > 1 || (argsBeforeDash === -1 && args.length > mostArgs)) {
     throw usageError(
       session.command,
       'exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead',
@@ -34,8 +35,7 @@ export function* exec(session: Session): Task<number> {
       `cannot exec into a container in a completed pod; current phase is ${text(pod, 'status', 'phase')}`,
     );
   }
-  // The server checks whether a named container exists.
-  const container = flags.text('container') || containerFor(session, pod, flags.is('quiet'));
+  const container = containerFor(session, pod, flags.text('container'), flags.is('quiet'));
   return yield* stream(session, {
     pod,
     container,
@@ -89,8 +89,14 @@ export function* stream(session: Session, options: StreamOptions): Task<number> 
   }
   if (isFailure(result))
     throw new UnreachableError(result.error, session.connection.server, 'POST', session.connection.server + path);
-  const refused = new StatusError(result.status);
-  throw refused.reason === 'InternalError' ? new KubectlError(refused.message) : refused;
+  throw streamRefusal(result.status);
+}
+
+/** An internal error comes from the kubelet or the runtime, in its final words. Any other is the API server's answer to the upgrade. */
+export function streamRefusal(status: JsonObject): KubectlError {
+  const message = text(status, 'message');
+  if (text(status, 'reason') === 'InternalError') return new KubectlError(message);
+  return new RewordedError(`unable to upgrade connection: ${message}`, status);
 }
 
 export function* attach(session: Session): Task<number> {
@@ -106,11 +112,15 @@ export function* attach(session: Session): Task<number> {
     throw new KubectlError(
       `cannot attach a container in a completed pod; current phase is ${text(pod, 'status', 'phase')}`,
     );
-  const wanted = flags.text('container');
-  if (wanted !== '' && !containersOf(pod).some((place) => place.name === wanted))
-    throw new KubectlError(`cannot attach to the container: container ${wanted} not found in pod ${nameOf(pod)}`);
-  const container = wanted || containerFor(session, pod, flags.is('quiet'));
-  return yield* attachTo(session, pod, container);
+  return yield* attachTo(session, pod, attachedContainer(session, pod));
+}
+
+function attachedContainer(session: Session, pod: JsonObject): string {
+  try {
+    return containerFor(session, pod, session.flags.text('container'), session.flags.is('quiet'));
+  } catch (error) {
+    throw error instanceof KubectlError ? new KubectlError(`cannot attach to the container: ${error.message}`) : error;
+  }
 }
 
 /** Attaches to a running container. If it has already exited or attaching fails, prints its log instead. */
@@ -178,7 +188,14 @@ export const attachCommand: Subcommand = {
     ['Watch what the main process of a pod prints, until Ctrl-C', 'kubectl attach menu'],
     ['Type into a shell that was started with stdin and a terminal', 'kubectl attach toolbox -it'],
   ],
-  flags: ["c container=''", 'pod-running-timeout=1m0s', 'q quiet=false', 'i stdin=false', 't tty=false'],
+  flags: [
+    "c container=''",
+    "detach-keys='ctrl-p,ctrl-q'",
+    'pod-running-timeout=1m0s',
+    'q quiet=false',
+    'i stdin=false',
+    't tty=false',
+  ],
   completes: 'pod',
   run: attach,
 };

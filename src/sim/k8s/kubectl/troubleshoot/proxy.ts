@@ -21,6 +21,11 @@ function* proxy(session: Session): Task<number> {
     acceptHosts: patterns('accept-hosts'),
     rejectMethods: patterns('reject-methods'),
   };
+  const warn = (line: number, text: string) =>
+    session.err(`${logPrefix('W', connection.now())} proxy.go:${line}] ${text}, please be cautious\n`);
+  if (flags.is('disable-filter')) warn(177, 'Request filter disabled, your proxy is vulnerable to XSRF attacks');
+  else if (filter.rejectPaths.length === 0 || filter.rejectMethods.length === 0)
+    warn(182, 'Request filter has been relaxed, your proxy may be vulnerable to attacks');
   const problem = yield* connection.proxy({
     headers: session.headers,
     address: flags.text('address'),

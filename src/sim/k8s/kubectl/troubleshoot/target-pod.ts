@@ -107,24 +107,31 @@ export function containersOf(pod: JsonObject): ContainerRef[] {
 }
 
 /** List of a pod's containers: `web, debugger (ephem), setup (init)`. */
-export function containerNames(pod: JsonObject): string {
+function containerNames(pod: JsonObject): string {
   const suffix = { containers: '', ephemeralContainers: ' (ephem)', initContainers: ' (init)' };
   return containersOf(pod)
     .map((place) => place.name + suffix[place.list])
     .join(', ');
 }
 
-/** The default container, from the annotation or the first one. Prints a note if there are others. */
-export function containerFor(session: Session, pod: JsonObject, quiet: boolean): string {
+/**
+ * The container that is named, or else the one in the pod's annotation, or else the first. Prints a note if that is one of several.
+ * @throws KubectlError if the pod has no container of that name
+ */
+export function containerFor(session: Session, pod: JsonObject, named: string, quiet: boolean): string {
   const places = containersOf(pod);
-  const annotated = text(pod, 'metadata', 'annotations', 'kubectl.kubernetes.io/default-container');
-  if (annotated !== '') {
-    if (places.some((place) => place.name === annotated)) return annotated;
-    session.err(`Default container name "${annotated}" not found in pod ${nameOf(pod)}\n`);
+  const wanted = named || annotatedContainer(pod);
+  if (wanted !== '') {
+    if (places.some((place) => place.name === wanted)) return wanted;
+    throw new KubectlError(`container ${wanted} is not valid for pod ${nameOf(pod)} out of: ${containerNames(pod)}`);
   }
   const first = places[0]?.name ?? '';
   if (places.length > 1 && !quiet) session.err(`Defaulted container "${first}" out of: ${containerNames(pod)}\n`);
   return first;
+}
+
+export function annotatedContainer(pod: JsonObject): string {
+  return text(pod, 'metadata', 'annotations', 'kubectl.kubernetes.io/default-container');
 }
 
 export function isFinished(pod: JsonObject): boolean {

@@ -24,7 +24,7 @@ const errors: Patterns<'errors'> = [
   ['quantity', /quantities must match|unable to parse quantity/],
   ['noName', /resource name may not be empty/],
   ['noHeader', /(apiVersion|kind) not set|Object 'Kind' is missing/],
-  ['unknownKind', /no matches for kind|no kind "\w+" is registered/],
+  ['unknownKind', /no matches for kind|no kind "\w+" is registered|precondition failed for: map\[.*\bkind:/],
   ['emptyFile', /no objects passed to/],
   ['missingFile', /the path ".*" does not exist|: No such file or directory$/m],
   ['otherNamespace', /from the provided object .* does not match the namespace/],
@@ -56,6 +56,7 @@ const errors: Patterns<'errors'> = [
   ['unknownResource', /doesn't have a resource type/],
   ['notFound', /\(NotFound\)/],
   ['noResources', /^No resources found in/m],
+  ['undoAfterApply', /was previously managed with .*\n.* rolled back$/m],
 ];
 
 /** The most telling state comes first. Those that are also ordinary words count only in a column or a field. */
@@ -81,11 +82,13 @@ const states: Patterns<'states'> = [
   ['namespace', /deleted from \S+ namespace$/m],
 ];
 
+/** What a command may print although it succeeds. */
+const REMARKS =
+  /^(Edit cancelled|No resources found|Defaulted container|Warning: unknown field|Warning: resource \S+ was previously.*\n).*/;
+
 export function errorIn({ corrections, hasFailed, language, output }: Situation): Explanation | undefined {
   // A log or an event may quote an error, but then the command has not failed.
-  const told = hasFailed
-    ? output
-    : (/^(Edit cancelled|No resources found|Defaulted container|Warning: unknown field).*/.exec(output)?.[0] ?? '');
+  const told = hasFailed ? output : (REMARKS.exec(output)?.[0] ?? '');
   const [id] = errors.find(([, pattern]) => pattern.test(told)) ?? [];
   if (!id) return undefined;
   const words = coachWords[language].errors;

@@ -94,8 +94,10 @@ export const coachEnglish = {
     noProgram: 'The image of that container does not have this program.',
     whichContainer: 'Name one of the containers of the pod. `kubectl describe` lists them.',
     defaultContainer: 'This pod has several containers. `-c NAME` chooses another one.',
+    undoAfterApply:
+      'The rollback worked. The warning means that it changed no file, so check your file before you apply it again.',
     noPreviousLog: 'There is no earlier run of that container to show. Leave out `--previous`.',
-    notRunning: 'The container is not running. The events in `kubectl describe pod` say why.',
+    notRunning: 'The container is not running. The events in `kubectl describe pod NAME` say why.',
     containerId: '`crictl` needs the ID of a container on this node. `crictl ps -a` lists them.',
     releaseExists: (form: string) =>
       `That release exists already. Change it with ${form}, which takes the same arguments.`,

@@ -95,8 +95,10 @@ export const coachSpanish: typeof coachEnglish = {
     noProgram: 'La imagen de ese contenedor no trae ese programa.',
     whichContainer: 'Indica uno de los contenedores del pod. Los ves con `kubectl describe`.',
     defaultContainer: 'Este pod tiene varios contenedores. Con `-c NOMBRE` eliges otro.',
+    undoAfterApply:
+      'El rollback funcionó. El aviso indica que no cambió ningún archivo: revisa el tuyo antes de volver a aplicarlo.',
     noPreviousLog: 'No hay una ejecución anterior de ese contenedor. Quita `--previous`.',
-    notRunning: 'El contenedor no está en marcha. Los eventos de `kubectl describe pod` dicen por qué.',
+    notRunning: 'El contenedor no está en marcha. Los eventos de `kubectl describe pod NOMBRE` dicen por qué.',
     containerId: '`crictl` necesita el ID de un contenedor de este nodo. Los ves con `crictl ps -a`.',
     releaseExists: (form) => `Esa release ya existe. Cámbiala con ${form}, que lleva los mismos argumentos.`,
     noChart: 'Helm no encontró ese chart. Indica su carpeta, como en `./CARPETA`; con `ls` ves cuáles hay.',

@@ -2,6 +2,7 @@ import { withFields } from '../../../../lib/map-same.ts';
 import type { Schema } from '../../custom/structural-schema.ts';
 import type { FieldError } from '../../field-error.ts';
 import { defineKind, specChanged } from '../../kind.ts';
+import { type Cell, type Column, columns, createdAtColumn, isConditionTrue } from '../../table.ts';
 import type { Condition, KubeObject } from '../../types.ts';
 import {
   definitionWarnings,
@@ -70,6 +71,38 @@ export interface CustomResourceDefinition extends KubeObject {
   };
 }
 
+const DESCRIPTIONS: Readonly<Record<string, string>> = {
+  Scope: 'Cluster/Namespaced',
+  Versions: 'Served versions',
+  Group: 'API group',
+  Kind: 'CustomResource kind',
+  ShortNames: 'Short names',
+  Established: 'Established status',
+};
+
+/** @source staging/src/k8s.io/apiextensions-apiserver/pkg/registry/customresourcedefinition/tableconvertor */
+const COLUMNS: readonly Column[] = [
+  ...columns('Name,Scope,Versions'),
+  createdAtColumn,
+  ...columns('|Group,Kind,ShortNames,?Established'),
+].map((column) => ({ ...column, description: DESCRIPTIONS[column.name] ?? '' }));
+
+function row({ metadata, spec, status }: CustomResourceDefinition): readonly Cell[] {
+  const versions = (spec?.versions ?? [])
+    .filter(({ served }) => served)
+    .map(({ name, storage }) => (storage ? `${name}(storage)` : name));
+  return [
+    metadata.name,
+    spec?.scope ?? '',
+    versions.sort().join(','),
+    metadata.creationTimestamp ?? null,
+    spec?.group ?? '',
+    spec?.names?.kind ?? '',
+    spec?.names?.shortNames?.join(',') ?? '',
+    isConditionTrue(status?.conditions ?? undefined, 'Established'),
+  ];
+}
+
 /** API servers serve the defined kind as soon as the definition is established. */
 export const customresourcedefinitions = defineKind<CustomResourceDefinition>({
   group: 'apiextensions.k8s.io',
@@ -82,6 +115,8 @@ export const customresourcedefinitions = defineKind<CustomResourceDefinition>({
   storagePrefix: '/registry/apiextensions.k8s.io/customresourcedefinitions',
   schema: 'apiextensions.CustomResourceDefinition',
   unconditionalUpdate: false,
+  columns: COLUMNS,
+  row,
   defaults(definition) {
     const { names } = definition.spec;
     return withFields(definition, {

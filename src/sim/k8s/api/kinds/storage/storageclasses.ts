@@ -1,11 +1,12 @@
 import { withFields } from '../../../../lib/map-same.ts';
+import { DEFAULT_STORAGE_CLASS_ANNOTATIONS, newestDefault } from '../../default-class.ts';
 import { deepEqual } from '../../equal.ts';
 import { duplicate, type FieldError, invalid, notSupported, required } from '../../field-error.ts';
 import { defineKind } from '../../kind.ts';
 import { immutableFields, pushComplaints } from '../../metadata.ts';
 import { isQualifiedName } from '../../names.ts';
 import { age, columns } from '../../table.ts';
-import type { KubeObject, StorageClass } from '../../types.ts';
+import type { StorageClass } from '../../types.ts';
 import { validateProvisioner } from '../../validation/volume-validation.ts';
 import { classWarnings } from '../../validation/warnings.ts';
 
@@ -59,20 +60,12 @@ export const storageclasses = defineKind<StorageClass>({
   validateUpdate: immutableFields('parameters', 'provisioner', 'reclaimPolicy', 'volumeBindingMode'),
   columns: columns('Name,Provisioner,ReclaimPolicy,VolumeBindingMode,AllowVolumeExpansion,Age'),
   row: (storageClass, nowMs) => [
-    isDefaultClass(storageClass) ? `${storageClass.metadata.name} (default)` : storageClass.metadata.name,
+    storageClass.metadata.name,
     storageClass.provisioner ?? '',
     storageClass.reclaimPolicy ?? 'Delete',
     storageClass.volumeBindingMode ?? 'Immediate',
     storageClass.allowVolumeExpansion ?? false,
     age(storageClass, nowMs),
   ],
+  defaultOfList: (classes) => newestDefault(classes, DEFAULT_STORAGE_CLASS_ANNOTATIONS),
 });
-
-/** Whether an annotation marks the StorageClass as default. */
-export function isDefaultClass(object: KubeObject): boolean {
-  const annotations = object.metadata.annotations ?? {};
-  return (
-    annotations['storageclass.kubernetes.io/is-default-class'] === 'true' ||
-    annotations['storageclass.beta.kubernetes.io/is-default-class'] === 'true'
-  );
-}
