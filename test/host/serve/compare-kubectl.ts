@@ -6,6 +6,7 @@ import { enter } from '../../../src/lessons/start/prepare.ts';
 import { bootUntilReady } from '../../../src/shell/boot/booted-world.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import { inOrder } from '../../support/in-order.ts';
+import { hasChanged, inNewerWords } from './kubectl-versions.ts';
 import { serveCluster } from './served-cluster.ts';
 
 /** Masks what differs between two clusters: random names, times, addresses, resource versions. */
@@ -73,11 +74,12 @@ export async function compareKubectl(
     text.replaceAll(served.kubeconfig, '/root/.kube/config').replaceAll(served.directory, '/root');
 
   describe('prints the same as the real kubectl', () => {
-    it.each(steps.filter(({ command, isWaiting }) => !isWaiting && explained[command] === undefined))(
+    it.each(steps.filter(({ command, isWaiting }) => !isWaiting && explained[command] === undefined && !hasChanged(command)))(
       'kubectl $command',
       async (step) => {
         const { real, ours } = await answersTo(step);
-        expect(shown(ours)).toBe(shown({ ...real, stderr: withOurPaths(real.stderr) }));
+        const reword = (text: string) => inNewerWords(step.command, text);
+        expect(shown(ours)).toBe(shown({ ...real, stdout: reword(real.stdout), stderr: reword(withOurPaths(real.stderr)) }));
       },
     );
   });

@@ -52,8 +52,8 @@ beforeAll(async () => {
   expect(exitCode, stderr).toBe(0);
 });
 
-/** No alpha command is simulated, and the help of the group `certificate` is compared with a recording of the real one. */
-const paths = kubectlPaths().filter((path) => path !== 'alpha' && path !== 'certificate');
+/** `alpha` has no commands, `kuberc` is not simulated, and the help of the group `certificate` is compared with a recording of the real one. */
+const paths = kubectlPaths().filter((path) => !/^(alpha|certificate|kuberc.*)$/.test(path));
 
 it.each(paths)('the examples of kubectl %s work', async (path) => {
   const help = await say(laptop.shell, `kubectl ${path} -h`);

@@ -156,7 +156,7 @@ export function expressionsText(expressions: unknown, named: boolean): string {
 }
 
 /** Parses a port like Go's strconv.Atoi. */
-function atoi(written: string): number {
+export function atoi(written: string): number {
   if (/^[+-]?\d+$/.test(written)) return Number(written);
   throw new KubectlError(`strconv.Atoi: parsing ${JSON.stringify(written)}: invalid syntax`);
 }

@@ -50,11 +50,10 @@ function* rulesOf(session: Session, verbs: readonly string[], wanted: readonly R
     let { group, resource } = each;
     if (resource !== '*') {
       const name = group === '' ? resource : `${resource}.${group}`;
-      const inGroup = group === '' ? '' : ` in group "${group}"`;
       const found = yield* catching(session.mapping(name), (error: unknown) => {
         if (special.length > 0) return undefined;
         // The real kubectl puts this error into a list, whose errors are printed without a prefix.
-        throw error instanceof KubectlError ? new RawExit(`${error.message}${inGroup}`, 1) : error;
+        throw error instanceof KubectlError ? new RawExit(error.message, 1) : error;
       });
       if (found !== undefined) ({ group, name: resource } = found);
       const full = group === '' ? resource : `${resource}.${group}`;
