@@ -74,13 +74,14 @@ export async function compareKubectl(
     text.replaceAll(served.kubeconfig, '/root/.kube/config').replaceAll(served.directory, '/root');
 
   describe('prints the same as the real kubectl', () => {
-    it.each(steps.filter(({ command, isWaiting }) => !isWaiting && explained[command] === undefined && !hasChanged(command)))(
-      'kubectl $command',
-      async (step) => {
-        const { real, ours } = await answersTo(step);
-        const reword = (text: string) => inNewerWords(step.command, text);
-        expect(shown(ours)).toBe(shown({ ...real, stdout: reword(real.stdout), stderr: reword(withOurPaths(real.stderr)) }));
-      },
-    );
+    it.each(
+      steps.filter(({ command, isWaiting }) => !isWaiting && explained[command] === undefined && !hasChanged(command)),
+    )('kubectl $command', async (step) => {
+      const { real, ours } = await answersTo(step);
+      const reword = (text: string) => inNewerWords(step.command, text);
+      expect(shown(ours)).toBe(
+        shown({ ...real, stdout: reword(real.stdout), stderr: reword(withOurPaths(real.stderr)) }),
+      );
+    });
   });
 }

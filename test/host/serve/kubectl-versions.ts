@@ -3,6 +3,8 @@
 /** For the commands that match the first pattern, each turns an output of v1.36 into that of v1.37. */
 const REWORDED: readonly (readonly [command: RegExp, old: RegExp, words: string])[] = [
   [/^describe /, /#(success|failure)=/g, '$1Threshold='],
+  [/^get pods\.v1$/, /resource type "pods"/, '$& in group "v1"'],
+  [/^set resources /, /Invalid argument syntax/, 'invalid argument syntax'],
   [/^run /, /\nSee 'kubectl run -h' .*/, ''],
   [/^run /, /invalid restart policy: .*/, '$&, valid values are: Always, OnFailure, Never'],
   [/^run /, /invalid image pull policy: .*/, '$&, valid values are: Always, IfNotPresent, Never'],

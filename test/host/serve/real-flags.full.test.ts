@@ -30,5 +30,9 @@ test('helm', { timeout: 180_000 }, async () => {
   const found: string[] = [];
   for (const [path, { flags }] of commands)
     found.push(...(await differences('helm', `${path} --help`, [...flags, ...parseSpecs(GLOBAL_FLAGS)])));
-  expect(found).toEqual([]);
+  // We follow helm 4.1. The npm package has 4.2, which hides these two.
+  expect(found).toEqual([
+    'template --help: invents  --hide-notes',
+    'template --help: invents  --render-subchart-notes',
+  ]);
 });

@@ -40,6 +40,8 @@ it('objects have the age the backstory needs, and controllers continue after eac
   expect(await run('date +%H:%M')).toBe('10:25');
   expect(await run('kubectl get nodes node-1 --no-headers')).toMatch(/ 85m +v/);
   // Ten minutes ago the replicas were raised from two to four, and the controller has retried ever since.
-  expect(await run('kubectl describe replicaset -l app=web --show-events')).toMatch(/FailedCreate +\d+s \(x\d+ over 10m\)/);
+  expect(await run('kubectl describe replicaset -l app=web --show-events')).toMatch(
+    /FailedCreate +\d+s \(x\d+ over 10m\)/,
+  );
   expect(await run('kubectl get events --all-namespaces')).not.toMatch(/ (6[1-9]|[7-9]\d)m /);
 }, 60_000);

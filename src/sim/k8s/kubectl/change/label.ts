@@ -96,6 +96,15 @@ function* run(
   if (flags.is('all') && flags.text('selector') !== '') {
     throw new KubectlError('cannot set --all and --selector at the same time');
   }
+  if (flags.is('all') && flags.text('field-selector') !== '') {
+    throw new KubectlError('cannot set --all and --field-selector at the same time');
+  }
+  if (local && resources.length > 0) {
+    const name = field === 'labels' ? 'pod' : 'rsrc';
+    throw new KubectlError(
+      `can only use local files by -f ${name}.yaml or --filename=${name}.json when --local=true is set`,
+    );
+  }
   const { infos, errors, single } = yield* select(session, { ...queryOf(session, resources), latest: !local });
   const failures = [...errors];
   if (!single && flags.text('resource-version') !== '') {

@@ -67,21 +67,24 @@ function portNumber(written: string): number {
 }
 
 function quotaOf({ flags }: Session, name: string): JsonObject {
-  const hard = resourceList(flags.text('hard'));
+  const hard = resourceList(flags.text('hard'), 'Invalid');
   const scopes = flags.text('scopes') === '' ? [] : flags.text('scopes').split(',');
   if (scopes.includes('')) throw new KubectlError('invalid resource quota scope ""');
   const spec = { ...(hard === undefined ? {} : { hard }), ...(scopes.length === 0 ? {} : { scopes }) };
   return { apiVersion: 'v1', kind: 'ResourceQuota', metadata: { name }, spec, status: {} };
 }
 
-/** Parses `cpu=1,memory=2Gi`; undefined if empty. */
-export function resourceList(written: string): Record<string, string> | undefined {
+/**
+ * Parses `cpu=1,memory=2Gi`; undefined if empty.
+ * @param invalid  the first word of the error, which the real commands spell differently
+ */
+export function resourceList(written: string, invalid = 'invalid'): Record<string, string> | undefined {
   if (written === '') return undefined;
   const list: Record<string, string> = {};
   for (const statement of written.split(',')) {
     const [key = '', value] = statement.split('=');
     if (value === undefined || statement.split('=').length !== 2) {
-      throw new KubectlError(`Invalid argument syntax ${statement}, expected <resource>=<value>`);
+      throw new KubectlError(`${invalid} argument syntax ${statement}, expected <resource>=<value>`);
     }
     const parsed = parseQuantity(value);
     if (!parsed.ok) throw new KubectlError(parsed.error);

@@ -172,7 +172,10 @@ export function overridden(session: Session, object: JsonObject): JsonObject {
 }
 
 function withNamespace(session: Session, object: JsonObject): JsonObject {
-  return session.explicitNamespace ? withField(object, ['metadata', 'namespace'], session.namespace) : object;
+  if (!session.explicitNamespace) return object;
+  // In the API's struct, the namespace follows the name.
+  const metadata = { name: nameOf(object), namespace: '', ...record(object, 'metadata') };
+  return withField(object, ['metadata'], { ...metadata, namespace: session.namespace });
 }
 
 export function* createObject(session: Session, object: JsonObject): Task<JsonObject> {
