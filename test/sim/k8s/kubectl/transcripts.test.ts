@@ -40,6 +40,7 @@ function withoutVariableParts(text: string): string {
   return text
     .replace(/-[bcdfghjklmnpqrstvwxz2456789]{5}\b/g, '-xxxxx')
     .replace(/\b(\d+[dhms])+(?=$| {2})/gm, (age) => age.replace(/\d/g, '#'))
+    .replace(/^! \{.*"uid":.*/m, '! LIVE OBJECT')
     .replace(/(LIVE|MERGED)-\d+/g, '$1-#')
     .replace(/\d{4}-\d\d-\d\d[T ][\d:.]+/g, 'TIME')
     .replace(/X509SHA256=\w+/, 'X509SHA256=#');

@@ -105,7 +105,7 @@ async function dispatch(argv: readonly string[], context: HelmContext): Promise<
   }
   if (unknown !== undefined && isAbsent(unknown)) throw new NotSimulated(`helm ${unknown}`);
   if (unknown !== undefined) {
-    const hint = didYouMean(unknown, commandsBelow(''));
+    const hint = didYouMean(unknown, [...commandsBelow('')].sort());
     throw new HelmError(`unknown command "${unknown}" for "helm"${hint}\nRun 'helm --help' for usage.`);
   }
   const facts = commands.get(path);

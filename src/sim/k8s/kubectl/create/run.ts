@@ -63,7 +63,9 @@ function isAttaching(flags: Flags): boolean {
 const IMAGE_NAME = steadyRegex(/^[a-z0-9]+([._-]*[a-z0-9]+|[:/.][a-zA-Z0-9._-]+|@sha256:[a-f0-9]{64})*$/i);
 
 export function isImageName(name: string): boolean {
-  return IMAGE_NAME.test(name) && !/^[^/]*[A-Z][^/:]*$/.test(name);
+  // Only the registry and the tag may have capitals.
+  const repository = name.replace(/^[^/]*\//, '').split(/[:@]/)[0] ?? '';
+  return IMAGE_NAME.test(name) && repository === repository.toLowerCase();
 }
 
 function checkFlags(session: Session): void {

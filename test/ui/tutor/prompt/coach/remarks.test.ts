@@ -120,6 +120,7 @@ test.each([
   ['Error from server (Forbidden): pods "a" is forbidden: exceeded quota', 'refused'],
   ['Error from server (BadRequest): previous terminated container "a" in pod "a" not found', 'noPreviousLog'],
   ['from server for: "web.yaml": resource name may not be empty', 'noName'],
+  ['for: precondition failed for: map[kind:deployment spec:map[]]', 'unknownKind'],
   ['quantities must match the regular expression', 'quantity'],
   ['the namespace from the provided object "sam" does not match the namespace "staging".', 'otherNamespace'],
   ['Error: INSTALLATION FAILED: cannot reuse a name that is still in use', 'releaseExists'],
@@ -132,6 +133,16 @@ test.each([
 test('a patch that succeeds without its misplaced field is explained', () => {
   const output = 'Warning: unknown field "spec.image"\ndeployment.apps/web patched (no change)';
   expect(errorIn(situation('kubectl patch deploy web -p …', output, { hasFailed: false }))?.id).toBe('unknownField');
+});
+
+test('the warning of a rollback is explained only if the rollback worked', () => {
+  const warning =
+    "Warning: resource deployments/web was previously managed with 'kubectl apply'. Rolling back will not…";
+  const explained = (result: string, hasFailed: boolean) =>
+    errorIn(situation('kubectl rollout undo deploy/web', `${warning}\ndeployment.apps/web ${result}`, { hasFailed }))
+      ?.id;
+  expect(explained('rolled back', false)).toBe('undoAfterApply');
+  expect(explained('skipped rollback', false)).toBeUndefined();
 });
 
 test('states are found in their column, and a healthy pod has none', () => {
