@@ -30,9 +30,5 @@ test('helm', { timeout: 180_000 }, async () => {
   const found: string[] = [];
   for (const [path, { flags }] of commands)
     found.push(...(await differences('helm', `${path} --help`, [...flags, ...parseSpecs(GLOBAL_FLAGS)])));
-  // We follow helm 4.1. The npm package has 4.2, which hides these two.
-  expect(found).toEqual([
-    'template --help: invents  --hide-notes',
-    'template --help: invents  --render-subchart-notes',
-  ]);
+  expect(found).toEqual([]);
 });

@@ -178,9 +178,14 @@ function* printLogOf(session: Session, { pod, container }: Source): Task<void> {
     return;
   }
   const chunks = session.connection.stream({ ...request, headers: session.headers });
+  let hasBegun = false;
   yield* follow(chunks, (chunk) => {
-    if (typeof chunk === 'string') print(chunk);
-    else throw isFailure(chunk) ? session.streamError(chunk, request) : statusErrorOf(chunk);
+    if (typeof chunk === 'string') {
+      hasBegun = true;
+      print(chunk);
+    } else if (isFailure(chunk)) throw session.streamError(chunk, request);
+    // Once the log has begun, a real server can only cut it off, and kubectl does not ask again.
+    else throw hasBegun ? session.streamError({ error: 'EOF' }, request) : statusErrorOf(chunk);
   });
 }
 
