@@ -63,7 +63,8 @@ const PRETENDED = [
 const OTHERWISE: readonly (readonly [RegExp, string])[] = [
   [/"clientVersion": \{[^}]*\}|^(Client|Kustomize) Version: .*$|"kustomizeVersion": ".*"/gm, 'CLIENT'],
   // Lines that `describe` has gained since; test/sim/k8s/kubectl/describe.test.ts checks them.
-  [/^(Time Zone|Service Name|Pod Management Policy| +MaxUnavailable): .*\n/gm, ''],
+  [/^Suspend: (.*\n)(Time Zone: .*\n)?/gm, 'SUSPEND $1'],
+  [/^(Service Name|Pod Management Policy| +MaxUnavailable): .*\n/gm, ''],
   [/^Persistent Volume Claim Retention Policy:\n( .*\n)+/gm, ''],
   [/"gitCommit": "[^"]*"/g, '"gitCommit": "COMMIT"'],
   [/^.*\bservice-ca-cert-publisher .*\n/gm, ''],
