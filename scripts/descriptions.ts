@@ -6,6 +6,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { allKinds, otherVersions } from '../src/sim/k8s/api/kinds.ts';
 import { mustTypeSchema, objectTypeOf, typeSchema } from '../src/sim/k8s/api/schema.ts';
+import { previewDescriptions } from './preview-descriptions.ts';
 
 /** Folders of groups that are neither in `GROUP/v1` nor in `GROUP.k8s.io/v1`. */
 const FOLDERS: Readonly<Record<string, string>> = {
@@ -25,8 +26,14 @@ export function kubernetesDescriptions(root: string): string {
   for (const { schema, verbs } of [...allKinds, ...otherVersions])
     if (verbs.includes('list')) names.add(`${schema}List`);
   return ['meta.TypeMeta', 'meta.Time', 'meta.MicroTime', 'intstr.IntOrString', ...names]
-    .map((name) => describe(root, name))
+    .map((name) => describePreview(root, name) ?? describe(root, name))
     .join('\u0001');
+}
+
+function describePreview(root: string, typeName: string): string | undefined {
+  const fields = typeSchema(typeName)?.fields.map(({ name }) => name) ?? ['items', 'metadata'];
+  const texts = previewDescriptions(root, typeName, fields);
+  return texts && [typeName, ...texts].join('\u0002');
 }
 
 function addType(names: Set<string>, typeName: string): void {

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 
 /** The API's field descriptions are extracted from these packages, which are not bundled. */
-const DESCRIBED = ['kubernetes-models', '@kubernetes-models/apimachinery'];
+const DESCRIBED = ['kubernetes-models', '@kubernetes-models/apimachinery', '@kubernetes/client-node'];
 
 /** Normalized text of the Apache License up to the end of its terms. */
 const termsOf = (text) =>

@@ -9,6 +9,7 @@ import { crdConversionWebhook } from './conversion.ts';
 import { grpcHealthChecking } from './grpc.ts';
 import { guestbook } from './guestbook.ts';
 import { issuerDiscovery } from './issuer-discovery.ts';
+import { mtlsClient, mtlsServer } from './mtls.ts';
 import { netexec } from './netexec.ts';
 import { nettest } from './nettest.ts';
 import { AGNHOST_SERVERS } from './servers.ts';
@@ -19,6 +20,8 @@ const COMMANDS: Readonly<Record<string, Server>> = {
   'crd-conversion-webhook': crdConversionWebhook,
   'grpc-health-checking': grpcHealthChecking,
   guestbook,
+  mtlsclient: mtlsClient,
+  mtlsserver: mtlsServer,
   netexec,
   nettest,
   stress: vishStress,
@@ -34,8 +37,7 @@ const NOT_SIMULATED = [
   'completion',
   'external-metrics',
   'fake-registry-server',
-  'mtlsclient',
-  'mtlsserver',
+  'h2c-server',
   'net',
   'podcertificatesigner',
   'port-forward-tester',

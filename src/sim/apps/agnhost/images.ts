@@ -9,7 +9,7 @@ const IMAGE_USER = 'user-defined-in-image';
 
 function agnhost(): ImageData {
   return {
-    tags: '2.10..63',
+    tags: '2.10..66',
     megabytes: 56,
     memoryMegabytes: 12,
     base: 'alpine',
@@ -31,7 +31,7 @@ function agnhost(): ImageData {
       '/etc/passwd': `root:x:0:0:root:/root:/bin/sh\nnobody:x:65534:65534:nobody:/:/sbin/nologin\n${IMAGE_USER}:x:1000:1000::/home/${IMAGE_USER}:/bin/sh\n`,
       '/etc/group': `root:x:0:root\nnogroup:x:65533:\n${IMAGE_USER}:x:1000:\ngroup-defined-in-image:x:50000:${IMAGE_USER}\n`,
     },
-    standIn: { tools: 'coredns dig iperf ipcmk lscpu lsipc lsns prlimit tc' },
+    standIn: { tools: 'coredns dig iperf ipcmk lscpu lsipc lsns prlimit socat tc' },
   };
 }
 

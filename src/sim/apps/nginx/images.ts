@@ -123,7 +123,7 @@ server {
     standIn: { http: [80] },
   },
   'registry.k8s.io/e2e-test-images/nginx': {
-    tags: '1.14-1..4 1.15-1..4 1.27-0',
+    tags: '1.14-1..4 1.15-1..4 1.27-0 1.27.0-1..2 1.28.0-1..2',
     megabytes: 45,
     memoryMegabytes: 5,
     base: 'alpine',

@@ -33,6 +33,8 @@ export interface IncomingRequest {
   readonly call: CallId;
   readonly port: number;
   readonly fromIp: string;
+  /** PEM of the chain that the client has shown in the TLS handshake. */
+  readonly clientCertificate?: string | undefined;
   /** An `AppRequest`, `RawText`, or a request in another protocol. */
   readonly body: unknown;
 }

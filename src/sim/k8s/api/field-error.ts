@@ -37,6 +37,11 @@ export function invalid(field: string, value: unknown, detail: string): FieldErr
   return fieldError('FieldValueInvalid', field, `Invalid value: ${goValue(value)}`, detail);
 }
 
+/** `Invalid value: detail`, for a value that is too large to quote. */
+export function invalidUnquoted(field: string, detail: string): FieldError {
+  return fieldError('FieldValueInvalid', field, 'Invalid value', detail);
+}
+
 /** `Duplicate value: <value>` */
 export function duplicate(field: string, value: unknown): FieldError {
   return fieldError('FieldValueDuplicate', field, `Duplicate value: ${goValue(value)}`, '');

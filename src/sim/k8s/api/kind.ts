@@ -146,7 +146,7 @@ export interface KindDefinition<T extends KubeObject> {
   readonly createOnUpdate?: boolean;
   readonly unconditionalUpdate?: boolean;
   /** Validates a name, or with `isPrefix` a generateName. */
-  readonly validateName?: (name: string, isPrefix: boolean) => readonly string[];
+  readonly validateName?: (name: string, isPrefix: boolean, object: T) => readonly string[];
   readonly undecodable?: (object: KubeObject) => string | undefined;
   readonly defaults?: (object: T) => T;
   readonly prepareCreate?: (object: T) => T;
@@ -180,7 +180,9 @@ export const ALL_VERBS = ['create', 'delete', 'deletecollection', 'get', 'list',
 
 export function defineKind<T extends KubeObject>(definition: KindDefinition<T>): Kind<T> {
   const { group = '', version = 'v1', namespaced, plural, kind } = definition;
-  const validateName = definition.validateName ?? nameIsDnsSubdomain;
+  const { validateName = nameIsDnsSubdomain } = definition;
+  const metadataErrors = (object: T) =>
+    validateMetadata(object.metadata, namespaced, (name, isPrefix) => validateName(name, isPrefix, object));
   const validateSpec = definition.validate ?? noErrors;
   const { raisesGeneration } = definition;
   const hasStatus = definition.subresources?.includes('status') ?? false;
@@ -204,7 +206,7 @@ export function defineKind<T extends KubeObject>(definition: KindDefinition<T>):
     const isSame =
       metadata.generateName === old.metadata.generateName && metadata.finalizers === old.metadata.finalizers;
     if (errors.length === 0 && isSame) return errors;
-    const anew = asNew ? validateMetadata(metadata, namespaced, validateName) : [];
+    const anew = asNew ? metadataErrors(object) : [];
     return [...errors, ...errors, ...validateMetadata(metadata, namespaced, nameIsPathSegment), ...anew];
   };
   return {
@@ -251,8 +253,7 @@ export function defineKind<T extends KubeObject>(definition: KindDefinition<T>):
         : definition.prepareStatusUpdate(prepared, old, now);
     },
     validate(object) {
-      const metadata = validateMetadata(object.metadata, namespaced, validateName);
-      return joined(joined(metadata, finalizerErrors(object)), validateSpec(object));
+      return joined(joined(metadataErrors(object), finalizerErrors(object)), validateSpec(object));
     },
     validateUpdate(object, old) {
       const metadata = updatedMetadataErrors(object, old, isValidatedAsNew);
@@ -293,7 +294,7 @@ export function defineKind<T extends KubeObject>(definition: KindDefinition<T>):
 
 /** Built-in kinds whose update strategy also runs the validation of new objects. */
 const VALIDATED_AS_NEW =
-  /role|^(config|ingress|jobs|namespa|persist|pods|runtime|secret|servicea|storage|nodes|endpoint|csinodes|volume|limit|controller|ipadd|device|resourceclaims|validating|mutating|leases|flow|prioritylevel|certif|apiserv)/;
+  /role|^(config|ingress|jobs|namespa|persist|pods|runtime|secret|servicea|storage|nodes|endpoint|csinodes|volume|limit|controller|ipadd|device|resourceclaims|validating|mutating|leases|flow|prioritylevel|certif|clustertrust|apiserv)/;
 
 /** Groups whose metadata is validated like that of custom resources: finalizers need no domain. */
 const GENERIC_GROUPS = /^(admissionregistration|apiextensions|apiregistration|coordination)\.k8s\.io$|^policy$/;

@@ -11,8 +11,10 @@ import {
 import { certificatesigningrequests } from './kinds/access/certificatesigningrequests.ts';
 import { clusterrolebindings } from './kinds/access/clusterrolebindings.ts';
 import { clusterroles } from './kinds/access/clusterroles.ts';
+import { clustertrustbundles } from './kinds/access/clustertrustbundles.ts';
 import { flowschemas } from './kinds/access/flowschemas.ts';
 import { mutatingwebhookconfigurations } from './kinds/access/mutatingwebhookconfigurations.ts';
+import { podcertificaterequests } from './kinds/access/podcertificaterequests.ts';
 import { prioritylevelconfigurations } from './kinds/access/prioritylevelconfigurations.ts';
 import {
   localsubjectaccessreviews,
@@ -31,6 +33,7 @@ import { bindings } from './kinds/cluster/bindings.ts';
 import { componentstatuses } from './kinds/cluster/componentstatuses.ts';
 import { customresourcedefinitions } from './kinds/cluster/customresourcedefinitions.ts';
 import { deviceclasses, resourceclaims, resourceclaimtemplates, resourceslices } from './kinds/cluster/devices.ts';
+import { devicetaintrules } from './kinds/cluster/devicetaintrules.ts';
 import { events } from './kinds/cluster/events.ts';
 import { leases } from './kinds/cluster/leases.ts';
 import { limitranges } from './kinds/cluster/limitranges.ts';
@@ -39,6 +42,7 @@ import { nodes } from './kinds/cluster/nodes.ts';
 import { priorityclasses } from './kinds/cluster/priorityclasses.ts';
 import { resourcequotas } from './kinds/cluster/resourcequotas.ts';
 import { runtimeclasses } from './kinds/cluster/runtimeclasses.ts';
+import { storageversionmigrations } from './kinds/cluster/storageversionmigrations.ts';
 import { endpoints } from './kinds/network/endpoints.ts';
 import { endpointslices } from './kinds/network/endpointslices.ts';
 import { ingressclasses } from './kinds/network/ingressclasses.ts';
@@ -140,6 +144,10 @@ export const allKinds: readonly Kind[] = sortKinds([
   resourceclaims,
   resourceclaimtemplates,
   resourceslices,
+  devicetaintrules,
+  clustertrustbundles,
+  podcertificaterequests,
+  storageversionmigrations,
 ]);
 
 /** Second versions of kinds, such as events.k8s.io/v1 Event: the same stored objects in another form. */

@@ -18,6 +18,7 @@ import {
   discoveryTable,
   networkingTable,
   rbacTable,
+  storagemigrationTable,
   storageTable,
 } from './schema/cluster-tables.ts';
 import { coreTable } from './schema/core-tables.ts';
@@ -120,6 +121,7 @@ const TABLES: Readonly<Record<string, string>> = {
   networking: networkingTable,
   discovery: discoveryTable,
   storage: storageTable,
+  storagemigration: storagemigrationTable,
   rbac: rbacTable,
   certificates: certificatesTable,
   coordination: coordinationTable,

@@ -29,7 +29,7 @@ export interface Controller<Watched extends ResourceName = ResourceName, Own = u
   /** Also receives changes of all custom resources. */
   readonly watchesCustom?: boolean | undefined;
   /**
-   * Set if the controller is dormant until a change (of any resource) needs it. Clusters without such objects are spared its account, its
+   * Set if the controller is dormant until a change (of any resource) needs it. Clusters without such objects are spared its token, its
    * requests, and the caches that only it watches.
    */
   startsOn?(change: ResourceChange): boolean;
@@ -42,6 +42,8 @@ export interface Controller<Watched extends ResourceName = ResourceName, Own = u
   readonly onlyWhenNamed?: boolean | undefined;
   /** Why the controller cannot be built with these flags, which ends the controller manager. */
   flagProblem?(flags: ParsedFlags, exists: (path: string) => boolean): string | undefined;
+  /** Keys to enqueue when the controller starts, although nothing has changed. */
+  readonly firstKeys?: readonly string[] | undefined;
   /** Keys to enqueue for this change. */
   keysOf(change: ResourceChange<Watched>, view: View<Own>): readonly string[];
   /** Delay before a key enqueued by this resource is reconciled, so that several changes are handled together. */

@@ -3,9 +3,12 @@
 import { bootstrapSignerController, tokenCleanerController } from './access/bootstrap-tokens.ts';
 import { csrApprovingController, csrCleanerController, csrSigningController } from './access/certificate-signing.ts';
 import { clusterRoleAggregationController } from './access/clusterrole-aggregation.ts';
+import { podCertificateCleaner } from './access/pod-certificate-cleaner.ts';
 import { rootCaPublisher, serviceAccountController } from './access/service-account.ts';
 import { serviceAccountTokenController } from './access/service-account-token.ts';
+import { trustBundlePublisher } from './access/trust-bundle-publisher.ts';
 import type { Controller } from './controller.ts';
+import { deviceTaintController } from './device-taints.ts';
 import { endpointsController } from './endpoints/endpoints.ts';
 import { endpointSliceController } from './endpoints/endpointslice.ts';
 import { endpointSliceMirroring } from './endpoints/endpointslice-mirroring.ts';
@@ -21,6 +24,7 @@ import { taintEvictionController } from './nodes/taint-eviction.ts';
 import { ttlController } from './nodes/ttl.ts';
 import { resourceClaimController } from './resource-claims.ts';
 import { resourceQuotaController } from './resource-quota.ts';
+import { storageVersionMigrator } from './storage-version-migrator.ts';
 import { attachDetachController } from './volumes/attach-detach.ts';
 import { ephemeralVolumeController } from './volumes/ephemeral-volume.ts';
 import { claimProtectionController, volumeProtectionController } from './volumes/protection.ts';
@@ -71,6 +75,10 @@ export const controllers: readonly Controller[] = [
   clusterRoleAggregationController,
   bootstrapSignerController,
   tokenCleanerController,
+  trustBundlePublisher,
+  podCertificateCleaner,
+  storageVersionMigrator,
+  deviceTaintController,
 ];
 
 const byName = new Map(controllers.map((controller) => [controller.name, controller]));

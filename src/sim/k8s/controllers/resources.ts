@@ -3,12 +3,15 @@
 import { text } from '../../lib/fields.ts';
 import type { APIService } from '../api/kinds/cluster/apiservices.ts';
 import type { CustomResourceDefinition } from '../api/kinds/cluster/customresourcedefinitions.ts';
+import type { DeviceTaintRule } from '../api/kinds/cluster/devicetaintrules.ts';
+import type { StorageVersionMigration } from '../api/kinds/cluster/storageversionmigrations.ts';
 import type { CSIDriver } from '../api/kinds/storage/csidrivers.ts';
 import type { VolumeAttachment } from '../api/kinds/storage/volumeattachments.ts';
 import { allKinds, kindOf } from '../api/kinds.ts';
 import { claimNamesOf } from '../api/pods/pod-claims.ts';
 import type * as api from '../api/types.ts';
 import type { ResourceClaim, ResourceClaimTemplate } from '../api/validation/devices/device-claim.ts';
+import type { ResourceSlice } from '../api/validation/devices/device-slice.ts';
 import { defineInformers, type InformerDefinition } from '../client/informer.ts';
 import { logWatchFailure } from '../client/watch-failure.ts';
 
@@ -49,11 +52,16 @@ type BuiltInTypes = {
   customresourcedefinitions: CustomResourceDefinition;
   apiservices: APIService;
   leases: api.Lease;
+  clustertrustbundles: api.ClusterTrustBundle;
+  podcertificaterequests: api.PodCertificateRequest;
+  storageversionmigrations: StorageVersionMigration;
+  devicetaintrules: DeviceTaintRule;
 };
 
 export const VOLUME_ATTACHMENTS = '/apis/storage.k8s.io/v1/volumeattachments';
 export const CSI_DRIVERS = '/apis/storage.k8s.io/v1/csidrivers';
 export const RESOURCE_CLAIMS = '/apis/resource.k8s.io/v1/resourceclaims';
+export const RESOURCE_SLICES = '/apis/resource.k8s.io/v1/resourceslices';
 export const CLAIM_TEMPLATES = '/apis/resource.k8s.io/v1/resourceclaimtemplates';
 
 /** Namespaced kinds that few clusters use. Their caches start when a quota or a controller needs them. */
@@ -72,6 +80,7 @@ export type ResourceTypes = BuiltInTypes & {
   [VOLUME_ATTACHMENTS]: VolumeAttachment;
   [CSI_DRIVERS]: CSIDriver;
   [RESOURCE_CLAIMS]: ResourceClaim;
+  [RESOURCE_SLICES]: ResourceSlice;
   [CLAIM_TEMPLATES]: ResourceClaimTemplate;
   [path: CustomName]: api.KubeObject;
 };
@@ -159,6 +168,13 @@ const definitions: { readonly [Name in BuiltIn]: InformerDefinition<BuiltInTypes
   customresourcedefinitions: { path: '/apis/apiextensions.k8s.io/v1/customresourcedefinitions', indexes: clusterOwned },
   apiservices: { path: '/apis/apiregistration.k8s.io/v1/apiservices', indexes: clusterOwned },
   leases: { path: '/apis/coordination.k8s.io/v1/leases', indexes: owned },
+  clustertrustbundles: { path: '/apis/certificates.k8s.io/v1/clustertrustbundles', indexes: clusterOwned },
+  podcertificaterequests: { path: '/apis/certificates.k8s.io/v1/podcertificaterequests', indexes: owned },
+  storageversionmigrations: {
+    path: '/apis/storagemigration.k8s.io/v1/storageversionmigrations',
+    indexes: clusterOwned,
+  },
+  devicetaintrules: { path: '/apis/resource.k8s.io/v1/devicetaintrules', indexes: clusterOwned },
 };
 
 export const resourceNames = Object.keys(definitions) as BuiltIn[];

@@ -1,4 +1,4 @@
-/** Handles API replies about ConfigMaps, Secrets, claims and tokens that a pod uses. */
+/** Handles API replies about ConfigMaps, Secrets, claims, tokens and certificates that a pod uses. */
 
 import type { ReplyEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
@@ -6,11 +6,12 @@ import { SECOND } from '../../lib/units.ts';
 import type { KubeObject } from '../api/types.ts';
 import { type ApiReply, readReply } from '../client/api-client.ts';
 import type { KubeletMemory } from './memory.ts';
-import { environmentView, fetchObjects, type ObjectTag, REFRESH, ROOT_CA, VOLUMES } from './objects.ts';
+import { environmentView, fetchObjects, type ObjectTag, REFRESH, ROOT_CA, requestObject, VOLUMES } from './objects.ts';
 import { sendToContainer, sendToPod } from './pods/run-pod-chart.ts';
 import type { PodWorker } from './pods/worker.ts';
 import { setTimer } from './timers.ts';
 import { boundVolume } from './volumes/mount-checks.ts';
+import { certificateAnswered, isPodCertificate } from './volumes/pod-certificates.ts';
 import { growingClaims, growVolumes } from './volumes/remote-growth.ts';
 import { mountRemoteVolumes } from './volumes/remote-mount.ts';
 import { setUpVolumes, tokenSource } from './volumes/volumes.ts';
@@ -22,16 +23,18 @@ const MAX_TOKEN_AGE_US = 86_400 * SECOND;
 const TOKEN_RETRY_US = 60 * SECOND;
 
 /** Stores an object or its error. After the last reply, the volumes or the container continue. */
-export function handleObjectReply(
-  me: KubeletMemory,
-  io: Io,
-  { object, uid, purpose }: ObjectTag,
-  event: ReplyEvent,
-): void {
+export function handleObjectReply(me: KubeletMemory, io: Io, tag: ObjectTag, event: ReplyEvent): void {
+  const { object, uid, purpose } = tag;
   const pod = me.pods.get(uid);
   if (pod === undefined) return;
   const reply = readReply<KubeObject>(event);
-  store(pod, object, reply);
+  if (isPodCertificate(object)) {
+    const next = certificateAnswered(me, io, pod, object, reply);
+    if (next !== undefined) {
+      requestObject(me, io, next, tag);
+      return;
+    }
+  } else store(pod, object, reply);
   const found = pod.objects.get(object);
   if (object === ROOT_CA && typeof found === 'object')
     me.rootCas.set(pod.pod.metadata.namespace ?? '', { object: found, atMs: io.wallMs() });

@@ -1,15 +1,18 @@
-/** Reads the ConfigMaps, Secrets, claims and tokens that pods use, and refreshes them while they are mounted. */
+/** Reads the ConfigMaps, Secrets, claims, tokens and certificates that pods use, and refreshes them while they are mounted. */
 
 import type { Io } from '../../kernel/io.ts';
 import { SECOND } from '../../lib/units.ts';
+import type { HttpRequest } from '../api/http.ts';
 import { apiRequest } from '../client/api-client.ts';
 import type { EnvironmentView } from './containers/environment.ts';
 import type { KubeletMemory } from './memory.ts';
 import { nodeCapacity } from './node-status.ts';
 import type { PodWorker } from './pods/worker.ts';
 import { setTimer } from './timers.ts';
+import { certificateQuestion, isCertificateSettled, isPodCertificate } from './volumes/pod-certificates.ts';
 import { growingClaims } from './volumes/remote-growth.ts';
 import { mountRemoteVolumes } from './volumes/remote-mount.ts';
+import { TRUST_BUNDLES } from './volumes/trust-bundles.ts';
 import { refreshedObjects, tokenSource } from './volumes/volumes.ts';
 
 /** What the object was requested for: the pod's volumes (`''`), a container's environment, or a refresh. */
@@ -56,6 +59,7 @@ export function fetchObjects(
       hasRequested = true;
       continue;
     }
+    if (isCertificateSettled(io, pod, name)) continue;
     const known =
       name === ROOT_CA && container === VOLUMES ? me.rootCas.get(pod.pod.metadata.namespace ?? '') : undefined;
     if (known !== undefined && io.wallMs() - known.atMs < ROOT_CA_MS) {
@@ -64,7 +68,7 @@ export function fetchObjects(
     }
     hasRequested = true;
     pod.wanted.add(key);
-    requestObject(me, io, pod, name, container);
+    requestObject(me, io, requestFor(me, pod, name), { for: 'object', object: name, uid: pod.uid, purpose: container });
   }
   if (!hasRequested && container === VOLUMES) volumesRead(me, io, pod);
 }
@@ -79,7 +83,7 @@ function changingObjects(pod: PodWorker): string[] {
   return [...refreshedObjects(pod.pod), ...growingClaims(pod)];
 }
 
-/** Refreshes mounted ConfigMaps and Secrets, and claims that may grow, about once a minute. */
+/** Refreshes mounted ConfigMaps, Secrets and certificates, and claims that may grow, about once a minute. */
 export function armRefresh(io: Io, pod: PodWorker): void {
   if (changingObjects(pod).length === 0) return;
   const delayUs = REFRESH_US * (1 + io.random() / 2);
@@ -97,17 +101,20 @@ export function refreshToken(me: KubeletMemory, io: Io, pod: PodWorker, object: 
   fetchObjects(me, io, pod, [object], REFRESH);
 }
 
-function requestObject(me: KubeletMemory, io: Io, pod: PodWorker, object: string, purpose: string): void {
-  const tag: ObjectTag = { for: 'object', object, uid: pod.uid, purpose };
-  if (me.client === undefined) {
-    io.setTimer(`object/${pod.uid}/${object}`, 0, {
+export function requestObject(me: KubeletMemory, io: Io, request: HttpRequest, tag: ObjectTag): void {
+  if (me.client !== undefined) apiRequest(me.client, io, request, tag, 10_000);
+  else
+    io.setTimer(`object/${tag.uid}/${tag.object}`, 0, {
       type: 'REPLY',
       tag,
       ok: false,
       error: 'kubernetes client is not set',
     });
-    return;
-  }
+}
+
+function requestFor(me: KubeletMemory, pod: PodWorker, object: string): HttpRequest {
+  if (object === TRUST_BUNDLES) return { method: 'GET', path: '/apis/certificates.k8s.io/v1/clustertrustbundles' };
+  if (isPodCertificate(object)) return certificateQuestion(me, pod, object);
   const { namespace = 'default' } = pod.pod.metadata;
   const [kind, ...rest] = object.split('/');
   if (kind !== 'token') {
@@ -115,8 +122,7 @@ function requestObject(me: KubeletMemory, io: Io, pod: PodWorker, object: string
     const name = rest.join('/');
     const path =
       kind === 'runtimeclass' ? `/apis/node.k8s.io/v1/runtimeclasses/${name}` : `/api/v1${place}/${kind}s/${name}`;
-    apiRequest(me.client, io, { method: 'GET', path }, tag, 10_000);
-    return;
+    return { method: 'GET', path };
   }
   const { audience, expirationSeconds } = tokenSource(pod.pod, object);
   const account = pod.pod.spec.serviceAccountName ?? 'default';
@@ -130,11 +136,5 @@ function requestObject(me: KubeletMemory, io: Io, pod: PodWorker, object: string
       boundObjectRef: { apiVersion: 'v1', kind: 'Pod', name: pod.pod.metadata.name, uid: pod.uid },
     },
   };
-  apiRequest(
-    me.client,
-    io,
-    { method: 'POST', path: `/api/v1/namespaces/${namespace}/serviceaccounts/${account}/token`, body },
-    tag,
-    10_000,
-  );
+  return { method: 'POST', path: `/api/v1/namespaces/${namespace}/serviceaccounts/${account}/token`, body };
 }

@@ -37,6 +37,11 @@ export function curveSignature(message: Uint8Array, curve: EcdsaCurve, secret: U
   return CURVES[curve].sign(message, secret);
 }
 
+/** A signature as certificates and signing requests have it. ECDSA uses the curve's usual hash. */
+export function x509Signature(message: Uint8Array, curve: Curve, secret: Uint8Array): Uint8Array {
+  return curve === 'Ed25519' ? ed25519.sign(message, secret) : CURVES[curve].sign(message, secret, { format: 'der' });
+}
+
 /** Verifies a signature in the format of `curveSignature`. */
 export function isCurveSignature(
   signature: Uint8Array,

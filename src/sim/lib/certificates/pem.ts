@@ -35,6 +35,11 @@ export function pemBlocks(pem: string): PemBlock[] {
     });
 }
 
+/** The blocks of a bundle of certificates, each without headers and without the text around it. */
+export function cleanCertificates(pem: string): string[] {
+  return pemBlocks(pem).map(({ bytes }) => pemBlock('CERTIFICATE', textOf(bytes)));
+}
+
 /** Whether bytes follow the DER value of a real block. */
 export function hasTrailingData({ bytes, record }: PemBlock): boolean {
   return record === undefined && elements(bytes)[0]?.whole.length !== bytes.length;

@@ -5,7 +5,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
 import { utf8Bytes } from '../utf8.ts';
-import { identifier, nothing, octets, sequence } from './der.ts';
+import { identifier, integer, nothing, octets, sequence } from './der.ts';
 import type { RsaPrivateKey, RsaPublicKey } from './types.ts';
 
 const HASH_NAMES: Readonly<Record<number, string>> = {
@@ -23,8 +23,8 @@ const MIN_MODULUS_BYTES = 128;
  * Every pod needs a signature, and 32 primes of 64 bits sign twenty times as fast as two large ones. A verifier sees an ordinary key of
  * 2,048 bits. It is easy to factor, which loses nothing, because the seeds are no secret either.
  */
-const PRIME_COUNT = 32;
-/** With these bits set, a number is odd, and the product of 32 has all 2,048 bits. */
+const BITS_PER_PRIME = 64;
+/** With these bits set, a number is odd, and a product of up to 64 such numbers has all its bits. */
 const PRIME_BITS = 0xfe00_0000_0000_0001n;
 const SMALL_PRIMES = [3n, 5n, 7n, 11n, 13n, 17n, 19n, 23n];
 const EXPONENT = 65_537n;
@@ -35,12 +35,34 @@ const seededKeys = new Map<string, RsaPrivateKey>();
 export function seededKey(seed: string): RsaPrivateKey {
   let key = seededKeys.get(seed);
   if (key === undefined) {
-    const primes = Array.from({ length: PRIME_COUNT }, (_, index) => seededPrime(`${seed} ${index}`));
-    key = keyOfPrimes(primes, EXPONENT);
+    key = newRsaKey(seed, 2_048);
     if (seededKeys.size >= MAX_SEEDED_KEYS) seededKeys.clear();
     seededKeys.set(seed, key);
   }
   return key;
+}
+
+export function newRsaKey(seed: string, bits: 2_048 | 3_072 | 4_096): RsaPrivateKey {
+  const primes = Array.from({ length: bits / BITS_PER_PRIME }, (_, index) => seededPrime(`${seed} ${index}`));
+  return keyOfPrimes(primes, EXPONENT);
+}
+
+/** A key of more than two primes in the format of PKCS #1. @source RFC 8017, A.1.2 */
+export function rsaKeyDer({ publicKey, factors }: RsaPrivateKey): Uint8Array {
+  const number = (value: bigint) => integer(bytesOfNumber(value));
+  const primes = factors.map(({ prime }) => prime);
+  const [first = 1n, second = 1n] = primes;
+  const secret = inverse(numberOf(publicKey.exponent), productOf(primes.map((prime) => prime - 1n)));
+  const others = factors
+    .slice(2)
+    .map(({ prime, exponent }, i) => [prime, exponent, inverse(productOf(primes.slice(0, i + 2)), prime)]);
+  return sequence(
+    number(1n),
+    integer(publicKey.modulus),
+    integer(publicKey.exponent),
+    ...[secret, first, second, secret % (first - 1n), secret % (second - 1n), inverse(second, first)].map(number),
+    sequence(...others.map((numbers) => sequence(...numbers.map(number)))),
+  );
 }
 
 /** One Fermat test is enough: fewer than one in a billion numbers of this size pass it wrongly. */

@@ -62,3 +62,11 @@ export interface RsaPrivateKey {
 export type PrivateKey =
   | RsaPrivateKey
   | { readonly type: EcdsaCurve; readonly publicKey: PublicKey; readonly secret: Uint8Array };
+
+/** The types of key that a kubelet makes for a pod. */
+export const KEY_TYPES = ['RSA3072', 'RSA4096', 'ECDSAP256', 'ECDSAP384', 'ECDSAP521', 'ED25519'] as const;
+export type KeyType = (typeof KEY_TYPES)[number];
+
+export function isKeyType(name: string | undefined): name is KeyType {
+  return KEY_TYPES.some((type) => type === name);
+}

@@ -38,6 +38,7 @@ export const EXTENSIONS = {
 
 const EXTENSION_REQUEST = '1.2.840.113549.1.9.14';
 const DNS_NAME = TAG.implicit + 2;
+const URI = TAG.implicit + 6;
 const IP_ADDRESS = TAG.implicit + 7;
 
 const NAME_PARTS: ReadonlyMap<string, string> = new Map([
@@ -127,6 +128,12 @@ export function partsOf(der: Uint8Array | string) {
   const id = identifierIn(childrenOf(signedWith)[0]);
   const [algorithm, hash] = ALGORITHMS.get(id) ?? [id];
   return { signed, version, serial, issuer, validity, subject, key, extensions, algorithm, hash, signature: bitsIn(signature) }; // biome-ignore format: one list
+}
+
+/** The URIs among the alternative names of a certificate, such as a SPIFFE identity. Only a real certificate has any. */
+export function urisOf({ der = '' }: Certificate): string[] {
+  const names = childrenOf(extensionValue(partsOf(der).extensions, EXTENSIONS.subjectAltName));
+  return names.filter(({ tag }) => tag === URI).map(({ content }) => textOfUtf8(content) ?? '');
 }
 
 function extensionsIn(wrapper: Element | undefined): Extension[] {

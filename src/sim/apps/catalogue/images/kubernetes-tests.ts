@@ -9,14 +9,14 @@ export const kubernetesTests = (): Images => ({
     files: { '/dir/file': '1\n', '/file': '2\n' },
   },
   'registry.k8s.io/e2e-test-images/busybox': {
-    tags: '1.29-1..4 1.36.1-1 1.37.0-1',
+    tags: '1.29-1..4 1.36.1-1 1.37.0-1..2',
     megabytes: 1,
     memoryMegabytes: 0.5,
     base: 'busybox',
     cmd: ['sh'],
   },
   'registry.k8s.io/e2e-test-images/glibc-dns-testing': {
-    tags: '2.0.0',
+    tags: '2.0.0 2.1.0..1',
     megabytes: 60,
     memoryMegabytes: 1,
     base: 'debian',

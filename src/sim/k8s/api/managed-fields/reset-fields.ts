@@ -71,13 +71,16 @@ function resetFields({ plural, subresources, custom }: Written, subresource: str
 const ALSO_KEPT_BY_STATUS: Readonly<Record<string, readonly FieldPath[]>> = {
   apiservices: [METADATA],
   deployments: [[...METADATA, 'f:labels']],
+  devicetaintrules: [METADATA],
   flowschemas: [METADATA],
+  podcertificaterequests: [METADATA],
   pods: [
     [...METADATA, 'f:deletionTimestamp'],
     [...METADATA, 'f:ownerReferences'],
   ],
   prioritylevelconfigurations: [METADATA],
   servicecidrs: [METADATA],
+  storageversionmigrations: [METADATA],
   validatingadmissionpolicies: [METADATA],
   volumeattachments: [METADATA],
 };

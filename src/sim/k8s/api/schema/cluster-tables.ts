@@ -91,4 +91,20 @@ CertificateSigningRequestSpec request!:bytes signerName!#7:string expirationSeco
   username#2:string uid:string groups:[]string extra#6:{}[]string
 CertificateSigningRequestCondition type!:RequestConditionType status!#6:core.ConditionStatus reason#2:string
   message:string lastUpdateTime:Time lastTransitionTime:Time
+ClusterTrustBundle ...meta.TypeMeta metadata:meta.ObjectMeta spec!:ClusterTrustBundleSpec
+ClusterTrustBundleSpec signerName:string trustBundle!:string
+PodCertificateRequest ...meta.TypeMeta metadata:meta.ObjectMeta spec!:PodCertificateRequestSpec
+  status:PodCertificateRequestStatus
+PodCertificateRequestSpec signerName!:string podName!:string podUID!:string serviceAccountName!:string
+  serviceAccountUID!:string nodeName!:string nodeUID!:string maxExpirationSeconds:*int32 stubPKCS10Request!#12:bytes
+  unverifiedUserAnnotations#11:{}string
+PodCertificateRequestStatus conditions:[]meta.Condition~type@type certificateChain:string notBefore#4:*Time
+  beginRefreshAt:*Time notAfter:*Time
+`;
+
+export const storagemigrationTable = `
+StorageVersionMigration ...meta.TypeMeta metadata:meta.ObjectMeta spec:StorageVersionMigrationSpec
+  status:StorageVersionMigrationStatus
+StorageVersionMigrationSpec resource!:meta.GroupResource
+StorageVersionMigrationStatus conditions:[]meta.Condition~type@type resourceVersion:string
 `;

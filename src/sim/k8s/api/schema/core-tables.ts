@@ -329,8 +329,8 @@ KeyToPath key!:string path!:string mode:*int32
 DownwardAPIVolumeFile path!:string fieldRef:*ObjectFieldSelector resourceFieldRef:*ResourceFieldSelector mode:*int32
 PersistentVolumeClaimTemplate metadata:meta.ObjectMeta spec!:PersistentVolumeClaimSpec
 VolumeProjection secret:*SecretProjection downwardAPI:*DownwardAPIProjection configMap:*ConfigMapProjection
-  serviceAccountToken:*ServiceAccountTokenProjection clusterTrustBundle%:*ClusterTrustBundleProjection
-  podCertificate%:*PodCertificateProjection
+  serviceAccountToken:*ServiceAccountTokenProjection clusterTrustBundle:*ClusterTrustBundleProjection
+  podCertificate:*PodCertificateProjection
 NodeSelectorRequirement key!:string operator!:NodeSelectorOperator values:[]string
 HTTPHeader name!:string value!:string
 DownwardAPIProjection items:[]DownwardAPIVolumeFile

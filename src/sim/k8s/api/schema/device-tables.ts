@@ -50,6 +50,10 @@ DeviceAllocationConfiguration source!:AllocationConfigSource requests:[]string .
 DeviceClass ...meta.TypeMeta metadata:meta.ObjectMeta spec!:DeviceClassSpec
 DeviceClassSpec selectors:[]DeviceSelector config:[]DeviceClassConfiguration extendedResourceName#4:*string
 DeviceClassConfiguration ...DeviceConfiguration
+DeviceTaintRule ...meta.TypeMeta metadata:meta.ObjectMeta spec!:DeviceTaintRuleSpec status:DeviceTaintRuleStatus
+DeviceTaintRuleSpec deviceSelector:*DeviceTaintSelector taint+:DeviceTaint
+DeviceTaintSelector driver#2:*string pool:*string device:*string
+DeviceTaintRuleStatus conditions:[]meta.Condition~type@type
 ResourceClaimTemplate ...meta.TypeMeta metadata:meta.ObjectMeta spec!:ResourceClaimTemplateSpec
 ResourceClaimTemplateSpec metadata:meta.ObjectMeta spec!:ResourceClaimSpec
 AllocatedDeviceStatus driver!:string pool!:string device!:string shareID#7:*string

@@ -3,6 +3,7 @@
  * @source staging/src/k8s.io/api, json tags and markers
  */
 export const metaTable = `
+GroupResource group!:string resource!:string
 DeleteOptions ...TypeMeta gracePeriodSeconds:*int64 preconditions:*Preconditions orphanDependents:*bool
   propagationPolicy:*DeletionPropagation dryRun:[]string ignoreStoreReadErrorWithClusterBreakingPotential:*bool
 ListMeta selfLink:string resourceVersion:string continue:string remainingItemCount:*int64 shardInfo:*ShardInfo

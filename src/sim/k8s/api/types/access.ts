@@ -1,5 +1,5 @@
 /** Types for authentication, authorization (RBAC) and certificates. */
-import type { Condition, KubeObject, LabelSelector, ObjectReference, Opt, Typed } from './meta.ts';
+import type { Condition, KubeObject, LabelSelector, ObjectReference, Opt, StringMap, Time, Typed } from './meta.ts';
 
 export interface PolicyRule {
   readonly verbs: readonly string[];
@@ -51,4 +51,32 @@ export interface CertificateSigningRequest extends Typed<'CertificateSigningRequ
     readonly extra?: Opt<Readonly<Record<string, readonly string[]>>>;
   };
   readonly status?: Opt<{ readonly conditions?: Opt<readonly Condition[]>; readonly certificate?: Opt<string> }>;
+}
+
+export interface ClusterTrustBundle extends Typed<'ClusterTrustBundle'> {
+  readonly spec: { readonly signerName?: Opt<string>; readonly trustBundle: string };
+}
+
+export interface PodCertificateRequest extends Typed<'PodCertificateRequest'> {
+  readonly spec: {
+    readonly signerName: string;
+    readonly podName: string;
+    readonly podUID: string;
+    readonly serviceAccountName: string;
+    readonly serviceAccountUID: string;
+    readonly nodeName: string;
+    readonly nodeUID: string;
+    readonly maxExpirationSeconds?: Opt<number>;
+    /** DER, base64-encoded. */
+    readonly stubPKCS10Request: string | null;
+    readonly unverifiedUserAnnotations?: Opt<StringMap>;
+  };
+  readonly status?: Opt<{
+    readonly conditions?: Opt<readonly Condition[]>;
+    /** PEM */
+    readonly certificateChain?: Opt<string>;
+    readonly notBefore?: Opt<Time>;
+    readonly beginRefreshAt?: Opt<Time>;
+    readonly notAfter?: Opt<Time>;
+  }>;
 }

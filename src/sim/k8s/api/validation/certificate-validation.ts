@@ -57,7 +57,11 @@ export function validateSigningRequest({ spec }: CertificateSigningRequest): rea
     if (!USAGES.includes(usage)) errors.push(notSupported(`spec.usages[${i}]`, usage, USAGES));
     if (spec.usages?.indexOf(usage) !== i) errors.push(duplicate(`spec.usages[${i}]`, usage));
   });
-  validateSignerName(errors, spec.signerName ?? '');
+  if (spec.signerName === 'kubernetes.io/legacy-unknown')
+    errors.push(
+      invalid('spec.signerName', spec.signerName, 'the legacy signerName is not allowed via this API version'),
+    );
+  else validateSignerName(errors, spec.signerName ?? '', 'spec.signerName');
   if (spec.expirationSeconds !== undefined && spec.expirationSeconds < MIN_EXPIRATION_SECONDS) {
     const detail = `may not specify a duration less than ${MIN_EXPIRATION_SECONDS} seconds (10 minutes)`;
     errors.push(invalid('spec.expirationSeconds', spec.expirationSeconds, detail));
@@ -65,14 +69,9 @@ export function validateSigningRequest({ spec }: CertificateSigningRequest): rea
   return errors;
 }
 
-function validateSignerName(errors: FieldError[], name: string): void {
-  const field = 'spec.signerName';
+export function validateSignerName(errors: FieldError[], name: string, field: string): void {
   if (name === '') {
     errors.push(required(field));
-    return;
-  }
-  if (name === 'kubernetes.io/legacy-unknown') {
-    errors.push(invalid(field, name, 'the legacy signerName is not allowed via this API version'));
     return;
   }
   const [domain = '', path, ...more] = name.split('/');

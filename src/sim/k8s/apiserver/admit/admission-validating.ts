@@ -10,7 +10,7 @@ import { compareQuantities } from '../../api/quantity.ts';
 import { forbidden } from '../../api/status.ts';
 import type { KubeObject, PersistentVolumeClaim, Status } from '../../api/types.ts';
 import { classOfClaim } from '../../api/volume-match.ts';
-import { authorize } from '../authorize/authorization.ts';
+import { mayUseSigner } from '../authorize/signers.ts';
 import { cached, cachedIn } from '../watch/watch-cache.ts';
 import { type Admission, forbid, type ValidatingPlugin } from './admission-plugin.ts';
 import { limitBounds } from './limit-ranger.ts';
@@ -37,6 +37,7 @@ export const validatingPlugins: ReadonlyMap<string, ValidatingPlugin> = new Map<
   ['RuntimeClass', validateOverhead],
   ['CertificateApproval', checkApprovalPermission],
   ['CertificateSigning', checkSigningPermission],
+  ['ClusterTrustBundleAttest', checkAttestPermission],
   ['CertificateSubjectRestriction', noMastersCertificate],
   ['DenyServiceExternalIPs', noExternalIps],
   ['NodeDeclaredFeatureValidator', resizeWithDeclaredFeatures],
@@ -95,23 +96,25 @@ function checkSigningPermission(admission: Admission, object: KubeObject | undef
     : checkSigner(admission, object, 'sign');
 }
 
-function checkSigner(admission: Admission, object: KubeObject | undefined, verb: string): Status | undefined {
-  const signer = (object?.['spec'] as { readonly signerName?: string } | undefined)?.signerName ?? '';
-  const attributes = {
-    user: admission.user,
-    verb,
-    group: 'certificates.k8s.io',
-    version: 'v1',
-    resource: 'signers',
-    subresource: '',
-    namespace: '',
-    path: '',
-    fields: [],
-  };
-  const domain = `${signer.split('/')[0]}/*`;
-  const { me } = admission.server;
-  if ([signer, domain].some((name) => authorize(me, { ...attributes, name }).allowed)) return undefined;
+function checkSigner(
+  admission: Admission,
+  object: KubeObject | undefined,
+  verb: 'approve' | 'sign',
+): Status | undefined {
+  const signer = text(object, 'spec', 'signerName');
+  if (mayUseSigner(admission.server.me, admission.user, verb, signer)) return undefined;
   return forbid(admission, `user not permitted to ${verb} requests with signerName "${signer}"`);
+}
+
+/** Writing a ClusterTrustBundle that names a signer requires the verb `attest`, unless only its owners or finalizers change. */
+function checkAttestPermission(admission: Admission, object: KubeObject | undefined): Status | undefined {
+  const { kind, server, user, old } = admission;
+  const signer = kind.plural === 'clustertrustbundles' ? text(object, 'spec', 'signerName') : '';
+  if (object === undefined || signer === '') return undefined;
+  const content = ({ metadata: { labels, annotations }, spec }: KubeObject) => ({ labels, annotations, spec });
+  if (old !== undefined && semanticEqual(content(object), content(old))) return undefined;
+  if (mayUseSigner(server.me, user, 'attest', signer)) return undefined;
+  return forbid(admission, `user not permitted to attest for signerName "${signer}"`);
 }
 
 /** Refuses client certificates for the group `system:masters`, which bypasses authorization. */

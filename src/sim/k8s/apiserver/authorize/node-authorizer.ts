@@ -42,6 +42,8 @@ export function authorizeNode(me: ApiServer, attributes: Attributes): Decision {
         return getRelated(me, node, attributes);
       case 'resource.k8s.io/resourceslices':
         return resourceSlice(me, node, attributes);
+      case 'certificates.k8s.io/podcertificaterequests':
+        return podCertificateRequest(me, node, attributes);
       case '/serviceaccounts':
         return serviceAccount(me, node, attributes);
       case 'coordination.k8s.io/leases':
@@ -159,7 +161,23 @@ function resourceSlice(me: ApiServer, node: string, attributes: Attributes): Dec
   return deny('can only list/watch/deletecollection resourceslices with nodeName field selector');
 }
 
-const WITH_NODE_NAME: ReadonlySet<string> = new Set(['pods', 'resourceslices', 'volumeattachments']);
+function podCertificateRequest(me: ApiServer, node: string, attributes: Attributes): Decision {
+  const { verb, subresource, fields } = attributes;
+  if (subresource !== '') return deny('nodes may not access the status subresource of PodCertificateRequests');
+  // NodeRestriction checks for which pod it is.
+  if (verb === 'create') return ALLOWED;
+  if (verb === 'get') return related(me, node, attributes);
+  if (verb !== 'list' && verb !== 'watch') return deny(`nodes may not ${verb} podcertificaterequests`);
+  if (exactFieldValue(fields, 'spec.nodeName') === node) return ALLOWED;
+  return deny('can only list/watch podcertificaterequests with nodeName field selector');
+}
+
+const WITH_NODE_NAME: ReadonlySet<string> = new Set([
+  'podcertificaterequests',
+  'pods',
+  'resourceslices',
+  'volumeattachments',
+]);
 
 /** Whether the object names the node, or a pod on the node refers to it. */
 function related(me: ApiServer, node: string, attributes: Attributes): Decision {

@@ -5,12 +5,14 @@
 import { formatTime } from '../../../lib/time/time.ts';
 import type { FieldError } from '../../api/field-error.ts';
 import type { Kind } from '../../api/kind.ts';
+import { withTaintTime } from '../../api/kinds/cluster/devicetaintrules.ts';
 import { invalidObject } from '../../api/status.ts';
 import type { KubeObject, Status } from '../../api/types.ts';
 import { validateAdminAccess } from '../../api/validation/devices/admin-access.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
 import { isDryRun, kindOf, warn } from '../request.ts';
 import { cached } from '../watch/watch-cache.ts';
+import { podCertificateErrors } from './pod-certificate-answer.ts';
 import { privilegedContainers } from './privileged-containers.ts';
 import { allocateService } from './service-allocation.ts';
 import { SUBRESOURCE_STRATEGIES } from './subresource-strategies.ts';
@@ -27,6 +29,7 @@ export function prepare(server: Server, request: ApiRequest, kind: Kind, change:
     kind.group === 'resource.k8s.io'
       ? validateAdminAccess(cached(me, '/registry/namespaces', claim.metadata.namespace ?? ''), claim, before)
       : [];
+  const timed = (wanted: KubeObject) => withTaintTime(wanted, old, io.wallMs());
   const addWarning = (text: string) => warn(request, text);
   const allocated = (wanted: KubeObject) => allocateService(server, kind, wanted, old, isDryRun(request));
   const validated = (prepared: Prepared, errorsOf: (object: KubeObject) => readonly FieldError[]): Prepared => {
@@ -38,7 +41,7 @@ export function prepare(server: Server, request: ApiRequest, kind: Kind, change:
     return { object, refused: invalidObject(kind, (old ?? prepared.object).metadata.name, errors) };
   };
   if (operation === 'CREATE')
-    return validated(allocated(kind.prepareCreate(requestedBy(request, kind, object))), (created) => [
+    return validated(allocated(kind.prepareCreate(requestedBy(request, kind, timed(object)))), (created) => [
       ...adminAccessErrors(created),
       ...rules.validate(created),
     ]);
@@ -46,13 +49,14 @@ export function prepare(server: Server, request: ApiRequest, kind: Kind, change:
   switch (subresource) {
     case '':
     case 'scale':
-      return validated(allocated(kind.prepareUpdate(object, old)), (updated) =>
+      return validated(allocated(kind.prepareUpdate(timed(object), old)), (updated) =>
         rules.validateUpdate(updated, old, addWarning),
       );
     case 'status':
       return validated({ object: kind.prepareStatusUpdate(object, old, formatTime(io.wallMs())) }, (updated) => [
         ...adminAccessErrors(updated, old),
         ...kind.validateStatusUpdate(updated, old, addWarning),
+        ...podCertificateErrors(server, request.attributes.user, updated, old),
       ]);
     default: {
       const strategy = SUBRESOURCE_STRATEGIES.get(subresource);

@@ -10,10 +10,11 @@ const GROUPS: ReadonlySet<string> = new Set([
   'scheduling.k8s.io',
   'storage.k8s.io',
 ]);
+const WATCHED_KINDS: ReadonlySet<string> = new Set(['DeviceTaintRule', 'StorageClass']);
 const NETWORK_KINDS: ReadonlySet<string> = new Set(['IngressClass', 'IPAddress', 'ServiceCIDR']);
 
 export function isUncollected({ custom, group, kind }: Kind): boolean {
-  return custom === undefined && kind !== 'StorageClass' && (GROUPS.has(group) || NETWORK_KINDS.has(kind));
+  return custom === undefined && !WATCHED_KINDS.has(kind) && (GROUPS.has(group) || NETWORK_KINDS.has(kind));
 }
 
 /** The warning for an object that will outlive its owners. */

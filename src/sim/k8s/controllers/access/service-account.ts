@@ -31,10 +31,11 @@ export function rootCaProblem(flags: ParsedFlags, exists: (path: string) => bool
   return `error parsing root-ca-file at ${path}: open ${path}: no such file or directory`;
 }
 
-/** The CA that the controller manager itself trusts, for when --root-ca-file is not set. */
-function clusterCa(view: View): string | undefined {
-  const path = view.flag('kubeconfig');
-  const read = loadKubeconfig(view, path, 'root-ca-cert-publisher');
+/** The CA of --root-ca-file, or else the one that the controller manager itself trusts. */
+export function rootCa(view: View): string | undefined {
+  const path = view.flag('root-ca-file');
+  if (path !== '') return view.readFile(path);
+  const read = loadKubeconfig(view, view.flag('kubeconfig'), 'root-ca-cert-publisher');
   return read.ok ? read.config.tls.ca : undefined;
 }
 
@@ -49,8 +50,7 @@ export const rootCaPublisher = defineController({
     return namespaceOf(change.resource === 'namespaces', change.object);
   },
   reconcile(name, view) {
-    const path = view.flag('root-ca-file');
-    const ca = path === '' ? clusterCa(view) : view.readFile(path);
+    const ca = rootCa(view);
     if (ca === undefined || !isActive(name, view)) return NOTHING_TO_DO;
     const existing = view.get('configmaps', `${name}/kube-root-ca.crt`);
     const data = { 'ca.crt': ca };

@@ -141,6 +141,7 @@ function startControllers({ context: { me, io } }: ManagerArgs): void {
     const controller = controllerNamed(name);
     sendToController({ me, io, controller, running }, { type: 'LEADER_ELECTED' });
     if (running.state !== 'dormant') started.push(controller);
+    for (const key of controller.firstKeys ?? []) add(running.queue, key);
   }
   startIdentities(me, io, started);
 }

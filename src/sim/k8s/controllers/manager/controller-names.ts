@@ -5,30 +5,47 @@ import { controllers } from '../controllers.ts';
 
 /** Controllers enabled by --controllers: `*` = all that are on by default, `foo` = also foo, `-foo` = not foo. */
 export function enabledControllers(flags: ParsedFlags): Controller[] {
+  return controllers.filter((controller) => isEnabled(flags, controller));
+}
+
+/** The ServiceAccounts of all enabled controllers, also of those that are not simulated. */
+export function enabledAccounts(flags: ParsedFlags): string[] {
+  const enabled = [...controllers, ...ONLY_ACCOUNTS].filter((controller) => isEnabled(flags, controller));
+  return enabled.map(({ account }) => account).filter((account) => account !== '');
+}
+
+function isEnabled(flags: ParsedFlags, { name, onlyWhenNamed }: Pick<Controller, 'name' | 'onlyWhenNamed'>): boolean {
   const list = flagList(flags, 'controllers');
-  return controllers.filter(({ name, onlyWhenNamed }) => {
-    const names = [name, ...(ALIASES[name] ?? [])];
-    if (names.some((known) => list.includes(`-${known}`))) return false;
-    if (names.some((known) => list.includes(known))) return true;
-    return onlyWhenNamed !== true && (list.includes('*') || list.length === 0);
-  });
+  const names = [name, ...(ALIASES[name] ?? [])];
+  if (names.some((known) => list.includes(`-${known}`))) return false;
+  if (names.some((known) => list.includes(known))) return true;
+  return onlyWhenNamed !== true && (list.includes('*') || list.length === 0);
 }
 
 /** The names in the flag that no controller of Kubernetes has. */
 export function unknownControllers(flags: ParsedFlags): string[] {
-  const known = [...controllers.map(({ name }) => name), ...Object.values(ALIASES).flat(), ...OTHERS];
+  const known = [
+    ...[...controllers, ...ONLY_ACCOUNTS].map(({ name }) => name),
+    ...Object.values(ALIASES).flat(),
+    ...OTHERS,
+  ];
   return flagList(flags, 'controllers')
     .filter((entry) => entry !== '*')
     .map((entry) => entry.replace(/^-/, ''))
     .filter((name) => !known.includes(name));
 }
 
-/** Names and aliases of the controllers that are not simulated. */
-const OTHERS = `podcertificaterequest-cleaner-controller device-taint-eviction-controller podgroup-protection-controller
-  kube-apiserver-serving-clustertrustbundle-publisher-controller storageversion-garbage-collector-controller storage-version-gc
-  resourcepoolstatusrequest-controller legacy-serviceaccount-token-cleaner-controller legacy-service-account-token-cleaner
-  validatingadmissionpolicy-status-controller volumeattributesclass-protection-controller service-cidr-controller
-  storage-version-migrator-controller svm selinux-warning-controller service-lb-controller service node-route-controller route
+/** Controllers that a real manager runs by default. Here they only have their ServiceAccounts. */
+const ONLY_ACCOUNTS = [
+  { name: 'legacy-serviceaccount-token-cleaner-controller', account: 'legacy-service-account-token-cleaner' },
+  { name: 'service-cidr-controller', account: 'service-cidrs-controller' },
+  { name: 'validatingadmissionpolicy-status-controller', account: 'validatingadmissionpolicy-status-controller' },
+  { name: 'volumeattributesclass-protection-controller', account: 'volumeattributesclass-protection-controller' },
+];
+
+/** Names and aliases of the other controllers that are not simulated. */
+const OTHERS = `podgroup-protection-controller storageversion-garbage-collector-controller storage-version-gc
+  resourcepoolstatusrequest-controller selinux-warning-controller service-lb-controller service node-route-controller route
   cloud-node-lifecycle-controller cloud-node-lifecycle`.split(/\s+/);
 
 /** Controller names before v1.28, still accepted. */
@@ -65,6 +82,8 @@ const ALIASES: Readonly<Record<string, readonly string[]>> = {
   'ephemeral-volume-controller': ['ephemeral-volume'],
   'resourceclaim-controller': ['resource-claim-controller'],
   'serviceaccount-token-controller': ['serviceaccount-token'],
+  'legacy-serviceaccount-token-cleaner-controller': ['legacy-service-account-token-cleaner'],
+  'storage-version-migrator-controller': ['svm'],
   'ttl-controller': ['ttl'],
   'ttl-after-finished-controller': ['ttl-after-finished'],
   'persistentvolume-protection-controller': ['pv-protection'],

@@ -6,7 +6,7 @@
 import { hasTag, isOwnEvent } from '../../../kernel/events.ts';
 import type { Io } from '../../../kernel/io.ts';
 import type { KernelEvent } from '../../../kernel/queue.ts';
-import { flagBool, flagInt } from '../../../lib/flags/flag-table.ts';
+import { flagBool, flagInt, type ParsedFlags } from '../../../lib/flags/flag-table.ts';
 import { parseTime } from '../../../lib/time/time.ts';
 import { SECOND } from '../../../lib/units.ts';
 import {
@@ -20,11 +20,13 @@ import {
 } from '../../client/api-client.ts';
 import type { Controller } from '../controller.ts';
 import { controllers } from '../controllers.ts';
+import { enabledAccounts } from './controller-names.ts';
 import type { ControllerManager } from './memory.ts';
 
 interface Tag {
   readonly account: string;
-  readonly step: 'create' | 'token';
+  /** `createOnly`: the account of a controller that needs no token. */
+  readonly step: 'create' | 'createOnly' | 'token';
 }
 
 type RenewEvent = { readonly type: typeof RENEW; readonly account: string };
@@ -86,6 +88,7 @@ export function identityEvent(me: ControllerManager, io: Io, event: KernelEvent)
   if (!hasTag<Tag>(event, 'account') || me.client === undefined) return false;
   const { tag } = event;
   const reply = readReply<TokenRequest>(event);
+  if (tag.step === 'createOnly') return true;
   if (tag.step === 'create') {
     if (reply.ok || reply.status === 409) requestToken(me, io, tag.account);
     else renewAfter(io, tag.account, RETRY_US);
@@ -118,17 +121,31 @@ export function identityEvent(me: ControllerManager, io: Io, event: KernelEvent)
   if (known !== undefined) fresh.waiting.push(...known.waiting);
   me.identities.set(tag.account, fresh);
   renewAfter(io, tag.account, RENEW_US);
+  if (known === undefined) createOtherAccounts(me, io, flags);
   return true;
+}
+
+/**
+ * Creates the missing accounts of controllers that are dormant or not simulated. It waits until all the others have their tokens, because the
+ * requests share one rate limit, and would slow the start of the cluster.
+ */
+function createOtherAccounts(me: ControllerManager, io: Io, flags: ParsedFlags): void {
+  const isWaiting = (controller: Controller) =>
+    (me.controllers.get(controller.name)?.state ?? 'dormant') !== 'dormant' && !hasToken(me, controller);
+  if (controllers.some(isWaiting)) return;
+  for (const account of new Set(enabledAccounts(flags)))
+    if (!me.tokenExpiries.has(account) && !me.caches.serviceaccounts.objects.has(`kube-system/${account}`))
+      create(me, io, account, 'createOnly');
 }
 
 function renewAfter(io: Io, account: string, delayUs: number): void {
   io.setTimer(`account:${account}`, delayUs, { type: RENEW, account } satisfies RenewEvent);
 }
 
-function create(me: ControllerManager, io: Io, account: string): void {
+function create(me: ControllerManager, io: Io, account: string, step: Tag['step'] = 'create'): void {
   const body = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: account, namespace: 'kube-system' } };
   if (me.client !== undefined)
-    apiRequest(me.client, io, { method: 'POST', path: ACCOUNTS, body }, { account, step: 'create' } satisfies Tag);
+    apiRequest(me.client, io, { method: 'POST', path: ACCOUNTS, body }, { account, step } satisfies Tag);
 }
 
 function requestToken(me: ControllerManager, io: Io, account: string): void {

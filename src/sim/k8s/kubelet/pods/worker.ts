@@ -13,6 +13,7 @@ import type {
   PodStatus,
 } from '../../api/types.ts';
 import { RESTARTING_ALL, restartAction } from '../containers/restart-policy.ts';
+import type { PodCertificate } from '../volumes/pod-certificates.ts';
 
 export type ContainerKind = 'init' | 'sidecar' | 'main' | 'ephemeral';
 export type ProbeKind = 'liveness' | 'readiness' | 'startup';
@@ -147,6 +148,8 @@ export interface PodWorker {
   readonly wanted: Set<string>;
   /** Objects that the pod uses: `configmap/x` → the object, or an error message. */
   readonly objects: Map<string, KubeObject | string>;
+  /** The state of each `podCertificate` source, by its name among the objects. Few pods have any. */
+  certificates?: Map<string, PodCertificate>;
   mountFailures: number;
   /** When a sync last probed its unready containers. */
   syncedAt: Us;

@@ -1,9 +1,10 @@
 /**
- * Files of volumes with data from the API: ConfigMaps, Secrets, tokens and fields of the pod.
+ * Files of volumes with data from the API: ConfigMaps, Secrets, tokens, certificates and fields of the pod.
  * @source pkg/volume/{configmap,secret,downwardapi,projected}
  */
 import { isRecord } from '../../../lib/is-record.ts';
 import { aggregateText } from '../../api/field-error.ts';
+import type { CertificateSources } from '../../api/pods/certificate-sources.ts';
 import type { KubeObject, Pod, Volume } from '../../api/types.ts';
 import {
   dataText,
@@ -15,6 +16,8 @@ import {
 } from '../containers/environment.ts';
 import { type PodWorker, podInForce } from '../pods/worker.ts';
 import type { FileProjection, Payload } from './atomic-writer.ts';
+import { credentialsOf } from './pod-certificates.ts';
+import { trustAnchors } from './trust-bundles.ts';
 import { fsGroupOf, fsUserOf } from './volume-ownership.ts';
 
 export type Source = Readonly<Record<string, unknown>>;
@@ -69,17 +72,40 @@ function filesOf(
   if (secret !== undefined) return keyed(worker, 'secret', fieldsOf(secret), defaultMode);
   if (source['downwardAPI'] !== undefined)
     return downward(podInForce(worker), fieldsOf(source['downwardAPI'])['items'], defaultMode, view);
-  if (source['serviceAccountToken'] === undefined) {
-    const [kind] = Object.keys(source);
-    return kind === undefined ? [] : `not simulated: ${kind} in projected volumes`;
-  }
-  const token = worker.objects.get(`token/${volume.name}/${index}`);
-  if (typeof token !== 'object') return `failed to fetch token: ${token ?? 'not yet'}`;
-  const content = String(fieldsOf(token['status'])['token'] ?? '');
-  // If the pod sets one user for all containers, only that user may read the token.
+  const contents = credentialFiles(worker, `${volume.name}/${index}`, source);
+  if (typeof contents === 'string') return contents;
+  // If the pod sets one user for all containers, only that user may read these files.
   const uid = fsUserOf(worker.pod);
   const mode = uid === undefined && fsGroupOf(worker.pod) === undefined ? defaultMode : 0o600;
-  return [[String(fieldsOf(source['serviceAccountToken'])['path'] ?? 'token'), { content, mode, uid }]];
+  return contents.flatMap(([path, content]) => (path ? [[path, { content, mode, uid }] as const] : []));
+}
+
+/**
+ * The files of a token, a trust bundle or a pod's certificate. A file without a path is not wanted.
+ * @param place  `VOLUME/INDEX` of the source
+ */
+function credentialFiles(
+  worker: PodWorker,
+  place: string,
+  { serviceAccountToken, clusterTrustBundle, podCertificate }: Source & CertificateSources,
+): readonly (readonly [path: string | undefined, content: string])[] | string {
+  if (clusterTrustBundle !== undefined) {
+    const anchors = trustAnchors(worker, clusterTrustBundle);
+    return typeof anchors === 'string' ? anchors : [[clusterTrustBundle.path, anchors.content]];
+  }
+  if (podCertificate !== undefined) {
+    const issued = credentialsOf(worker, `podcertificate/${place}`);
+    if (typeof issued === 'string') return issued;
+    return [
+      [podCertificate.credentialBundlePath, issued.key + issued.chain],
+      [podCertificate.keyPath, issued.key],
+      [podCertificate.certificateChainPath, issued.chain],
+    ];
+  }
+  if (serviceAccountToken === undefined) return [];
+  const token = worker.objects.get(`token/${place}`);
+  if (typeof token !== 'object') return `failed to fetch token: ${token ?? 'not yet'}`;
+  return [[String(fieldsOf(serviceAccountToken)['path'] ?? 'token'), String(fieldsOf(token['status'])['token'] ?? '')]];
 }
 
 function keyed(worker: PodWorker, kind: 'configmap' | 'secret', source: Source, defaultMode: number): Files | string {

@@ -26,6 +26,7 @@ import {
   mountOptionsOf,
   persistentVolumeOf,
 } from './mount-checks.ts';
+import { TRUST_BUNDLES } from './trust-bundles.ts';
 import { applyFsGroup, fsGroupOf, giveToGroup } from './volume-ownership.ts';
 import { fieldsOf, payloadOf, projectedSources } from './volume-payload.ts';
 
@@ -38,7 +39,7 @@ export function podDirectory(uid: string): string {
   return `/var/lib/kubelet/pods/${uid}`;
 }
 
-/** API objects to read before the volumes can be set up: `configmap/x`, `secret/y`, `persistentvolumeclaim/z`, `token/VOLUME/INDEX`. */
+/** API objects to read before the volumes can be set up: `configmap/x`, `secret/y`, `persistentvolumeclaim/z`, `token/VOLUME/INDEX`, and those of certificates. */
 export function volumeObjects(pod: Pod): string[] {
   const names = new Set<string>();
   for (const volume of pod.spec.volumes ?? []) {
@@ -49,6 +50,8 @@ export function volumeObjects(pod: Pod): string[] {
       if (configMap['name'] !== undefined) names.add(`configmap/${String(configMap['name'])}`);
       if (secret['name'] !== undefined) names.add(`secret/${String(secret['name'])}`);
       if (source['serviceAccountToken'] !== undefined) names.add(`token/${volume.name}/${index}`);
+      if (source['clusterTrustBundle'] !== undefined) names.add(TRUST_BUNDLES);
+      if (source['podCertificate'] !== undefined) names.add(`podcertificate/${volume.name}/${index}`);
     }
   }
   return [...names];
@@ -62,7 +65,9 @@ export function pullSecrets({ spec }: Pod): string[] {
 /** Objects whose changes must reach the files of a running pod. */
 export function refreshedObjects(pod: Pod): string[] {
   return volumeObjects(pod).filter(
-    (name) => /^(configmap|secret)\//.test(name) && name !== 'configmap/kube-root-ca.crt',
+    (name) =>
+      (name === TRUST_BUNDLES || /^(configmap|secret|podcertificate)\//.test(name)) &&
+      name !== 'configmap/kube-root-ca.crt',
   );
 }
 

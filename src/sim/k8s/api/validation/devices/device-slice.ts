@@ -126,11 +126,13 @@ function validateDevice(errors: FieldError[], device: Fields, hasOwnPlace: boole
 
 function validateDeviceTaints(errors: FieldError[], taints: readonly Fields[], field: string): void {
   if (!validateCount(errors, taints, MAX_TAINTS, field)) return;
-  taints.forEach(({ key, value, effect }, i) => {
-    pushComplaints(errors, `${field}[${i}].key`, key, isQualifiedName(textIn(key)));
-    pushComplaints(errors, `${field}[${i}].value`, value, isLabelValue(textIn(value)));
-    validateChoice(errors, effect, DEVICE_EFFECTS, `${field}[${i}].effect`);
-  });
+  for (const [i, taint] of taints.entries()) validateDeviceTaint(errors, taint, `${field}[${i}]`);
+}
+
+export function validateDeviceTaint(errors: FieldError[], { key, value, effect }: Fields, field: string): void {
+  pushComplaints(errors, `${field}.key`, key, isQualifiedName(textIn(key)));
+  pushComplaints(errors, `${field}.value`, value, isLabelValue(textIn(value)));
+  validateChoice(errors, effect, DEVICE_EFFECTS, `${field}.effect`);
 }
 
 function validateDevicePlace(errors: FieldError[], device: Fields, hasOwnPlace: boolean, field: string): void {

@@ -5,6 +5,7 @@
 
 import { record } from '../../../../lib/fields.ts';
 import { goQuote } from '../../../../lib/go-quote.ts';
+import type { CertificateSources } from '../../pods/certificate-sources.ts';
 import type { Volume } from '../../types.ts';
 import type { Fields } from '../fields.ts';
 import { itemsIn, textIn } from '../fields.ts';
@@ -26,7 +27,10 @@ export function fileWarnings({ name, configMap, secret, downwardAPI, projected }
   const isEmpty = sources.some((source) => Object.keys(source).length === 0);
   return [
     ...(isEmpty ? [`${about('Projected')} has no sources provided`] : []),
-    ...overlaps('Projected', sources.flatMap(projectedFiles)),
+    ...overlaps(
+      'Projected',
+      sources.flatMap((source) => [...projectedFiles(source), ...certificateFiles(source)]),
+    ),
   ];
 }
 
@@ -39,6 +43,17 @@ function projectedFiles({ configMap, secret, downwardAPI, serviceAccountToken }:
   if (downwardAPI) return filesOf(downwardAPI, 'DownwardAPI');
   const given = configMap ?? secret;
   return filesOf(given, `${configMap ? 'ConfigMap' : 'Secret'} ${goQuote(textIn(record(given)['name']))}`);
+}
+
+function certificateFiles({ clusterTrustBundle: bundle, podCertificate }: CertificateSources): File[] {
+  if (bundle)
+    return [{ path: bundle.path, source: `ClusterTrustBundle ${goQuote(bundle.name ?? bundle.signerName ?? '')}` }];
+  const { certificateChainPath = '', keyPath = '', credentialBundlePath = '' } = podCertificate ?? {};
+  return [
+    { path: certificateChainPath, source: 'PodCertificate chain' },
+    { path: keyPath, source: 'PodCertificate key' },
+    { path: credentialBundlePath, source: 'PodCertificate credential bundle' },
+  ].filter(({ path }) => path !== '');
 }
 
 function overlapsOf(files: readonly File[]): string[] {

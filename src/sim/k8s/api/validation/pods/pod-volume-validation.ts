@@ -13,6 +13,7 @@ import type { PersistentVolumeClaim, Volume } from '../../types.ts';
 import { validateClaimSpec } from '../claim-validation.ts';
 import { validateTemplateMetadata } from '../common-validation.ts';
 import type { Fields } from '../fields.ts';
+import { validateCertificateSources } from './certificate-source-validation.ts';
 import { validatePullPolicy } from './container-validation.ts';
 import { validateFieldRef, validateResourceFieldRef } from './environment-validation.ts';
 import { validateDescendingPath, validateHostPath } from './path-validation.ts';
@@ -215,6 +216,10 @@ function validateProjections(errors: FieldError[], sources: unknown, field: stri
       if (path === '') errors.push(required(`${field}.path`));
       else validateLocalPath(errors, path, `${field}.path`);
     }
+    validateCertificateSources(errors, source, at, (path, pathField) => {
+      validateLocalPath(errors, path, pathField);
+      take(path, path);
+    });
     if (Object.keys(source).length > 1) {
       errors.push(forbiddenField(at, 'may not specify more than 1 volume type per source'));
     }

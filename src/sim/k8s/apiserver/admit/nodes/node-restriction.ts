@@ -5,13 +5,24 @@
 import { at, text } from '../../../../lib/fields.ts';
 import { requestedSubject } from '../../../api/certificates/requested-subject.ts';
 import { deepEqual, semanticEqual } from '../../../api/equal.ts';
-import type { KubeObject, Node, PersistentVolumeClaim, Pod, Status, StringMap } from '../../../api/types.ts';
+import type {
+  KubeObject,
+  Node,
+  PersistentVolumeClaim,
+  Pod,
+  PodCertificateRequest,
+  Status,
+  StringMap,
+} from '../../../api/types.ts';
 import { nodeIdentity } from '../../authorize/node-authorizer.ts';
 import { type Admission, forbid } from '../admission-plugin.ts';
+import { refuseNodeCertificate } from './node-certificates.ts';
 import { podProblem } from './node-pods.ts';
 
 export function nodeRestriction(admission: Admission, object: KubeObject | undefined): Status | undefined {
   const node = nodeIdentity(admission.user);
+  if (node && admission.kind.plural === 'podcertificaterequests')
+    return refuseNodeCertificate(admission, node, object as PodCertificateRequest | undefined);
   const problem = node === undefined ? undefined : problemOf(admission, node, object);
   return problem === undefined ? undefined : forbid(admission, problem);
 }
