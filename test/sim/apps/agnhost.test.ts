@@ -24,6 +24,16 @@ function agnhost(node: TestNode, name: string, args: readonly string[], env: rea
 }
 
 describe('agnhost netexec', () => {
+  it('tells the value of a variable, over HTTP and UDP', () => {
+    const node = booted();
+    const web = agnhost(node, 'web', ['netexec'], ['NODE_NAME=node-1']);
+    expect(web.get('/envvar?var=NODE_NAME')).toBe('200 node-1');
+    expect(web.get('/envvar?var=constructor')).toBe('500 env var "constructor" is not set\n');
+    expect(web.get('/envvar')).toBe("400 'var' query parameter is required\n");
+    const dial = `/dial?host=${web.ip}&port=8081&protocol=udp&request=envvar%20NODE_NAME`;
+    expect(web.get(dial)).toBe('200 {"responses":["node-1"]}');
+  });
+
   it('returns the responses of the real one', () => {
     const node = booted();
     const web = agnhost(node, 'web', ['netexec']);

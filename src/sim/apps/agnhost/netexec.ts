@@ -185,6 +185,10 @@ function onRequest(run: ServerRun<Netexec>, incoming: IncomingRequest): void {
   );
 }
 
+function variable({ me: { env } }: ServerRun, name: string): string | undefined {
+  return Object.hasOwn(env, name) ? env[name] : undefined;
+}
+
 function datagram(run: ServerRun<Netexec>, { call, fromIp }: IncomingRequest, text: string): void {
   const { io, state } = run;
   const command = text.trim().toLowerCase();
@@ -195,7 +199,10 @@ function datagram(run: ServerRun<Netexec>, { call, fromIp }: IncomingRequest, te
   };
   if (command === 'hostname') answer(io.hostname, 'Sending udp hostName response');
   else if (command.startsWith('echo ')) answer(command.slice(5), `Echoing ${command.slice(5)} to UDP client ${from}`);
-  else if (command === 'clientip') answer(from, `Sending clientip back to UDP client ${from}`);
+  else if (command.startsWith('envvar ')) {
+    const name = text.trim().slice('envvar '.length).trim();
+    answer(variable(run, name) ?? '', `Sending UDP envvar response for ${name}`);
+  } else if (command === 'clientip') answer(from, `Sending clientip back to UDP client ${from}`);
   else if (command === 'serverport')
     answer(String(state.udpPort), `Sending server port to UDP client ${state.udpPort}`);
   else if (command !== '') goLog(run, `Unknown UDP command received from ${from}: ${command}`);
@@ -241,6 +248,13 @@ const ROUTES: Routes<Netexec> = {
     logRequest(run, httpCall, 'GET /readyz');
     if (run.state.isStopping) return plain('shutting down', 503);
     return isReady(run) ? plain('ok') : plain('', 412);
+  },
+  '/envvar': (run, httpCall) => {
+    const { var: name = '' } = httpCall.form;
+    if (name === '') return httpError("'var' query parameter is required", 400);
+    logRequest(run, httpCall, `GET /envvar?var=${name}`);
+    const value = variable(run, name);
+    return value === undefined ? httpError(`env var ${JSON.stringify(name)} is not set`, 500) : plain(value);
   },
   '/hostname': (run, httpCall) => {
     logRequest(run, httpCall, 'GET /hostname');

@@ -44,7 +44,7 @@ describe('a pod waits', () => {
     [{ emptyDir: { medium: 'Tape' } }, 'unknown storage medium "Tape"'],
     [{ emptyDir: { medium: 'HugePages-2Mi' } }, 'not simulated: huge pages'],
     [{ iscsi: {} }, 'not simulated: volumes of type iscsi'],
-    [{ projected: { sources: [{}, { clusterTrustBundle: {} }] } }, 'not simulated: clusterTrustBundle in projected volumes'],
+    [{ projected: { sources: [{}, { clusterTrustBundle: { name: 'none' } }] } }, 'clustertrustbundle.certificates.k8s.io "none" not found'],
     [{ hostPath: { path: '/none', type: 'Directory' } }, '/none is not a directory'],
     [{ hostPath: { path: '/disk', type: 'File' } }, '/disk is not a file'],
     [{ hostPath: { path: '/none/file', type: 'FileOrCreate' } }, 'open /none/file: no such file or directory'],

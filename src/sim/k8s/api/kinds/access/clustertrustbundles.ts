@@ -1,5 +1,6 @@
+import { invalid } from '../../field-error.ts';
 import { defineKind } from '../../kind.ts';
-import { immutableFields } from '../../metadata.ts';
+import { FIELD_IMMUTABLE } from '../../metadata.ts';
 import { columns } from '../../table.ts';
 import type { ClusterTrustBundle } from '../../types.ts';
 import { isBundleName, validateTrustBundle } from '../../validation/certificates/trust-bundle-validation.ts';
@@ -14,7 +15,13 @@ export const clustertrustbundles = defineKind<ClusterTrustBundle>({
   unconditionalUpdate: false,
   validateName: (name, isPrefix, { spec }) => isBundleName(name, isPrefix, spec.signerName ?? ''),
   validate: validateTrustBundle,
-  validateUpdate: immutableFields('spec.signerName'),
+  validateUpdate({ metadata: { name }, spec: { signerName = '' } }, old) {
+    if (signerName === (old.spec.signerName ?? '')) return [];
+    const misnamed = isBundleName(name, false, signerName).map((complaint) =>
+      invalid('metadata.name', name, complaint),
+    );
+    return [...misnamed, invalid('spec.signerName', signerName, FIELD_IMMUTABLE)];
+  },
   columns: columns('Name,SignerName'),
   row: ({ metadata, spec }) => [metadata.name, spec.signerName || '<none>'],
   fieldLabels: ['spec.signerName'],

@@ -29,7 +29,7 @@ export const podcertificaterequests = defineKind<PodCertificateRequest>({
   validateUpdate: immutableSpec('certificates.PodCertificateRequestSpec'),
   revalidateOnUpdate: false,
   prepareStatusUpdate: withOldMetadata,
-  columns: columns('Name,PodName,ServiceAccountName,NodeName,SignerName,State|UnverifiedUserAnnotations'),
+  columns: columns('Name,PodName,ServiceAccountName,NodeName,SignerName,State,UnverifiedUserAnnotations'),
   row: (request) => [
     request.metadata.name,
     request.spec.podName,

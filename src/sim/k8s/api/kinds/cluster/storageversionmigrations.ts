@@ -32,7 +32,7 @@ export const storageversionmigrations = defineKind<StorageVersionMigration>({
   validateUpdate: ({ spec: { resource } }, old) =>
     resourceText(resource) === resourceText(old.spec.resource)
       ? []
-      : [invalid('spec', { Resource: resource }, FIELD_IMMUTABLE)],
+      : [invalid('spec', { Resource: { group: resource.group, resource: resource.resource } }, FIELD_IMMUTABLE)],
   prepareStatusUpdate: withOldMetadata,
   validateStatusUpdate: validateStatus,
   // The real printer does not mark the first column as the name, so kubectl never puts the kind before it.
