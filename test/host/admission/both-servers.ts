@@ -145,8 +145,12 @@ function shown({ says, shows, showsCauses }: Step, { status, body, warnings: all
   return [status, text(body, 'message'), ...warnings, json]
     .join('\n')
     .replace(/\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b/g, 'UID')
+    .replace(AUTHORIZER_NAME, '')
     .replace(/kube-api-access-\w{5}/g, 'kube-api-access');
 }
+
+/** The real server is too old to put the name of each authorizer before its reason. */
+const AUTHORIZER_NAME = /(?<=: |"|\n|\\n)(node|rbac|abac|alwaysdeny): /g;
 
 const isSimulated = (warning: string) => !warning.includes('not simulated');
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { healthRequest } from '../../../src/sim/k8s/api/protocols/grpc-health.ts';
 import type { AppResponse } from '../../../src/sim/lib/network/http.ts';
+import { hasOpenssl, realCertificates } from '../../support/real-certificates.ts';
 import type { TestNode } from './node.ts';
 import { booted, runPod } from './run-pod.ts';
 
@@ -268,5 +269,30 @@ describe('the flags of agnhost', () => {
   it('asks the client to close the connection', () => {
     const web = agnhost(booted(), 'web', ['serve-hostname', '--close']);
     expect(web.ask('/', 9376).headers?.['Connection']).toBe('close');
+  });
+});
+
+describe.skipIf(!hasOpenssl)('agnhost mtlsclient and mtlsserver', () => {
+  it.each([
+    ['URI:spiffe://shop/web', true, 'Got response body: Client Identity: spiffe://shop/web'],
+    ['DNS:web', true, 'non-2xx status 401 "401 Unauthorized"'],
+    ['URI:spiffe://shop/web', false, 'non-2xx status 401 "401 Unauthorized"'],
+  ])('a client named %s, whose CA is trusted: %s', (names, isTrusted, expected) => {
+    const node = booted();
+    const [server, client] = [realCertificates('IP:127.0.0.1'), realCertificates(names)];
+    const files = {
+      server: server.key + server.certificate,
+      client: client.key + client.certificate,
+      servers: server.ca,
+      clients: isTrusted ? client.ca : server.ca,
+    };
+    const script = [
+      ...Object.entries(files).map(([name, content]) => `echo '${content}' > /tmp/${name}`),
+      '/agnhost mtlsserver --listen=:443 --server-creds=/tmp/server --spiffe-trust-bundle=/tmp/clients &',
+      '/agnhost mtlsclient --fetch-url=https://127.0.0.1/spiffe-echo --server-trust-bundle=/tmp/servers --client-cred-bundle=/tmp/client',
+    ];
+    const { log } = runPod(node, 'both', IMAGE, ['sh', '-c', script.join('\n')]);
+    node.run(11);
+    expect(node.log(log).join('\n')).toContain(expected);
   });
 });

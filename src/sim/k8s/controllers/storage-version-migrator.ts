@@ -165,7 +165,7 @@ function finish(migration: StorageVersionMigration, view: View): ReconcileResult
     migration,
     view,
     { status: 'False', ...outcome },
-    isSuccess && isUnchanged ? { storedVersions } : {},
+    isSuccess && isUnchanged ? storedVersions : undefined,
   );
   const completed = {
     type: 'Running',
@@ -185,13 +185,15 @@ function markDefinition(
   migration: StorageVersionMigration,
   view: View,
   condition: Omit<Condition, 'type'>,
-  more: object = {},
+  newVersions?: readonly string[],
 ): Write[] {
   const definition = definitionOf(migration, view);
   if (definition === undefined) return [];
   const observed = { observedGeneration: definition.metadata.generation, lastTransitionTime: formatTime(view.nowMs) };
   const conditions = [{ type: 'StorageMigrating', ...condition, ...observed }];
-  return [applyStatus('customresourcedefinitions', definition, RUNNER, { conditions, ...more })];
+  // An apply removes what its manager has set before and now leaves out.
+  const storedVersions = newVersions ?? definition.status?.storedVersions;
+  return [applyStatus('customresourcedefinitions', definition, RUNNER, { conditions, storedVersions })];
 }
 
 function withConditions(migration: StorageVersionMigration, view: View, ...wanted: readonly Condition[]): Write {

@@ -97,7 +97,7 @@ describe('authorization', () => {
     expect(world.ask({ path: PODS }, JANE).status).toBe(403);
     world.post(`${RBAC}/namespaces/default/rolebindings`, binding('m', 'gone'));
     expect(message(world.ask({ path: PODS }, JANE))).toContain(
-      'in the namespace "default": RBAC: role.rbac.authorization.k8s.io "gone" not found',
+      'in the namespace "default": rbac: RBAC: role.rbac.authorization.k8s.io "gone" not found',
     );
     world.post(`${RBAC}/namespaces/default/roles`, {
       metadata: { name: 'gone' },
@@ -239,7 +239,7 @@ describe('authorization', () => {
     const world = createWorld();
     const node = 'system:node:node-1/system:nodes';
     expect(message(world.ask({ path: '/api/v1/namespaces/default/secrets' }, node))).toBe(
-      'secrets is forbidden: User "system:node:node-1" cannot list resource "secrets" in API group "" in the namespace "default": No Object name found',
+      'secrets is forbidden: User "system:node:node-1" cannot list resource "secrets" in API group "" in the namespace "default": node: No Object name found',
     );
     world.post('/api/v1/nodes', { metadata: { name: 'node-2' } });
     expect(

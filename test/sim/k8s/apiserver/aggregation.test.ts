@@ -17,7 +17,7 @@ describe('APIServices', () => {
   it('exist for every built-in group and version', () => {
     const world = createWorld();
     const { items } = world.get(SERVICES).body as KubeList;
-    expect(items).toHaveLength(21);
+    expect(items).toHaveLength(22);
     expect(items.find(({ metadata }) => metadata.name === 'v1.apps')).toMatchObject({
       spec: { group: 'apps', version: 'v1', groupPriorityMinimum: 17_800, versionPriority: 15 },
       status: { conditions: [{ type: 'Available', status: 'True', reason: 'Local' }] },

@@ -16,7 +16,7 @@ describe('three API servers on three etcd members', () => {
       world.use(n);
       expect(world.get('/readyz').status).toBe(200);
       const roles = world.get('/apis/rbac.authorization.k8s.io/v1/clusterroles').body as KubeList;
-      expect(roles.items).toHaveLength(69);
+      expect(roles.items).toHaveLength(73);
     }
     const slice = world.get(SLICE).body as EndpointSlice;
     expect(slice.endpoints?.map(({ addresses }) => addresses[0])).toEqual([

@@ -12,7 +12,7 @@ describe('a starting API server', () => {
     expect(world.get('/readyz')).toMatchObject({ status: 200, body: 'ok' });
     const names = (path: string) => (world.get(path).body as KubeList).items.map((item) => item.metadata.name);
     expect(names('/api/v1/namespaces')).toEqual(['default', 'kube-node-lease', 'kube-public', 'kube-system']);
-    expect(names('/apis/rbac.authorization.k8s.io/v1/clusterroles')).toHaveLength(69);
+    expect(names('/apis/rbac.authorization.k8s.io/v1/clusterroles')).toHaveLength(73);
     expect(names('/apis/scheduling.k8s.io/v1/priorityclasses')).toEqual([
       'system-cluster-critical',
       'system-node-critical',
