@@ -45,7 +45,8 @@ function describe(root: string, typeName: string): string {
   // Every type has the two fields of `TypeMeta`, but only `DeleteOptions` describes them.
   const file = `${goName === 'TypeMeta' ? 'DeleteOptions' : goName}.d.ts`;
   const path = folders.map((folder) => join(root, 'node_modules/kubernetes-models', folder, file)).find(existsSync);
-  if (path === undefined) throw new Error(`build: kubernetes-models has no ${typeName}`);
+  // The package is older than our types, so the newest types and fields have no description.
+  if (path === undefined) return typeName;
   const declared = /^((?: \*.*\n)*) \*\/\nexport (?:type .*|interface .*\{\n([\s\S]*?)^\})/m.exec(
     readFileSync(path, 'utf8'),
   );

@@ -25,6 +25,8 @@ export interface FieldError {
   readonly field: string;
   /** The text after the field: `Invalid value: "x": must be …`. */
   readonly body: string;
+  /** Set by declarative validation for a text of the wrong format. */
+  readonly isFormat?: true;
 }
 
 /** `Required value: detail` */
@@ -70,12 +72,12 @@ export function forbiddenField(field: string, detail: string): FieldError {
 }
 
 /** `Too long: may not be more than N bytes` */
-export function tooLong(field: string, maxBytes: number): FieldError {
+export function tooLong(field: string, max: number, unit: 'byte' | 'character' = 'byte'): FieldError {
   return fieldError(
     'FieldValueTooLong',
     field,
     'Too long',
-    `may not be more than ${maxBytes} ${maxBytes === 1 ? 'byte' : 'bytes'}`,
+    `may not be more than ${max} ${unit}${max === 1 ? '' : 's'}`,
   );
 }
 

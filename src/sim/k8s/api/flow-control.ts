@@ -103,21 +103,16 @@ export function validatePriorityLevel(level: PriorityLevelConfiguration): readon
     errors.push(invalid('spec.type', type, "must be 'Exempt' if and only if `name` is 'exempt'"));
   }
   if (type === 'Exempt') {
-    if (limited !== undefined) errors.push(forbiddenField('spec.limited', 'must be nil if the type is not Limited'));
     if (exempt !== undefined) validateShares(errors, exempt, 'spec.exempt');
   } else if (type !== 'Limited') {
-    errors.push(notSupported('spec.type', type, ['Exempt', 'Limited']));
-  } else {
-    if (exempt !== undefined) errors.push(forbiddenField('spec.exempt', 'must be nil if the type is Limited'));
-    if (limited === undefined) errors.push(required('spec.limited', 'must not be empty when type is Limited'));
-    else {
-      validateShares(errors, limited, 'spec.limited');
-      validateLimitResponse(errors, limited.limitResponse?.type ?? '', limited.limitResponse?.queuing);
-      const { borrowingLimitPercent = 0 } = limited;
-      if (borrowingLimitPercent < 0) {
-        const detail = 'if specified, must be a non-negative integer';
-        errors.push(invalid('spec.limited.borrowingLimitPercent', borrowingLimitPercent, detail));
-      }
+    if (type !== '') errors.push(notSupported('spec.type', type, ['Exempt', 'Limited']));
+  } else if (limited !== undefined) {
+    validateShares(errors, limited, 'spec.limited');
+    validateLimitResponse(errors, limited.limitResponse?.type ?? '', limited.limitResponse?.queuing);
+    const { borrowingLimitPercent = 0 } = limited;
+    if (borrowingLimitPercent < 0) {
+      const detail = 'if specified, must be a non-negative integer';
+      errors.push(invalid('spec.limited.borrowingLimitPercent', borrowingLimitPercent, detail));
     }
   }
   return errors;
@@ -276,12 +271,9 @@ function validateShares(
 
 function validateLimitResponse(errors: FieldError[], type: string, queuing: QueuingConfiguration | undefined): void {
   const field = 'spec.limited.limitResponse';
-  const when = 'if limited.limitResponse.type is';
-  if (type === 'Reject') {
-    if (queuing !== undefined) errors.push(forbiddenField(`${field}.queuing`, `must be nil ${when} not Limited`));
-  } else if (type !== 'Queue') errors.push(notSupported(`${field}.type`, type, ['Queue', 'Reject']));
-  else if (queuing === undefined) errors.push(required(`${field}.queuing`, `must not be empty ${when} Limited`));
-  else validateQueuing(errors, queuing, `${field}.queuing`);
+  if (type === 'Queue') {
+    if (queuing !== undefined) validateQueuing(errors, queuing, `${field}.queuing`);
+  } else if (type !== 'Reject' && type !== '') errors.push(notSupported(`${field}.type`, type, ['Queue', 'Reject']));
 }
 
 function validateQueuing(errors: FieldError[], queuing: QueuingConfiguration, field: string): void {

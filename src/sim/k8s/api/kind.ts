@@ -5,11 +5,12 @@
 import { withFields } from '../../lib/map-same.ts';
 import type { Schema } from './custom/structural-schema.ts';
 import { semanticEqual } from './equal.ts';
-import type { FieldError } from './field-error.ts';
+import { type FieldError, invalid } from './field-error.ts';
 import { validateKubeFinalizers, validateMetadata, validateMetadataUpdate } from './metadata.ts';
 import { nameIsDnsSubdomain, nameIsPathSegment } from './names.ts';
 import { type Cell, type Column, createdAtColumns, createdAtRow } from './table.ts';
 import type { KubeObject } from './types.ts';
+import { withDeclaredErrors } from './validation/declared/declared-errors.ts';
 import type { Webhook } from './validation/webhook-validation.ts';
 
 export interface Kind<T extends KubeObject = KubeObject> {
@@ -252,16 +253,21 @@ export function defineKind<T extends KubeObject>(definition: KindDefinition<T>):
     },
     validate(object) {
       const metadata = validateMetadata(object.metadata, namespaced, validateName);
-      return joined(joined(metadata, finalizerErrors(object)), validateSpec(object));
+      const errors = joined(joined(metadata, finalizerErrors(object)), validateSpec(object));
+      return withDeclaredErrors(joined(errors, reservedNameErrors(group, object)), definition.schema, object);
     },
     validateUpdate(object, old) {
       const metadata = updatedMetadataErrors(object, old, isValidatedAsNew);
       const spec = definition.revalidateOnUpdate === false ? NO_ERRORS : validateSpec(object);
-      return joined(joined(metadata, spec), definition.validateUpdate?.(object, old) ?? NO_ERRORS);
+      const errors = joined(joined(metadata, spec), definition.validateUpdate?.(object, old) ?? NO_ERRORS);
+      const isTolerated = errors.some(lacksImageReference) && validateSpec(old).some(lacksImageReference);
+      const refused = isTolerated ? errors.filter((error) => !lacksImageReference(error)) : errors;
+      return withDeclaredErrors(refused, definition.schema, object, old);
     },
     validateStatusUpdate(object, old) {
       const metadata = updatedMetadataErrors(object, old, false);
-      return joined(metadata, definition.validateStatusUpdate?.(object, old) ?? NO_ERRORS);
+      const errors = joined(metadata, definition.validateStatusUpdate?.(object, old) ?? NO_ERRORS);
+      return withDeclaredErrors(errors, definition.schema, object, old);
     },
     warnings: definition.warnings ?? noErrors,
     deprecation: definition.deprecation,
@@ -291,9 +297,22 @@ export function defineKind<T extends KubeObject>(definition: KindDefinition<T>):
   };
 }
 
+/** @source pkg/apis/admissionregistration/validation ValidateStaticSuffix */
+function reservedNameErrors(group: string, { metadata: { name } }: KubeObject): readonly FieldError[] {
+  if (group !== 'admissionregistration.k8s.io' || !name?.endsWith('.static.k8s.io')) return NO_ERRORS;
+  const detail =
+    'names ending with ".static.k8s.io" are reserved for static manifest-based configurations and cannot be managed via the API';
+  return [invalid('metadata.name', name, detail)];
+}
+
+/** Older releases accepted a template with an image volume that names no image, and such an object can still be updated. */
+function lacksImageReference({ type, field }: FieldError): boolean {
+  return type === 'FieldValueRequired' && field.endsWith('.image.reference');
+}
+
 /** Built-in kinds whose update strategy also runs the validation of new objects. */
 const VALIDATED_AS_NEW =
-  /role|^(config|ingress|jobs|namespa|persist|pods|runtime|secret|servicea|storage|nodes|endpoint|csinodes|volume|limit|controller|ipadd|device|resourceclaims|validating|mutating|leases|flow|prioritylevel|certif|apiserv)/;
+  /role|^(config|ingress|namespa|persist|pods|runtime|secret|servicea|storage|nodes|endpoint|csinodes|volume|limit|controller|ipadd|device|resourceclaims|validating|mutating|leases|flow|prioritylevel|certif|apiserv)/;
 
 /** Groups whose metadata is validated like that of custom resources: finalizers need no domain. */
 const GENERIC_GROUPS = /^(admissionregistration|apiextensions|apiregistration|coordination)\.k8s\.io$|^policy$/;
@@ -319,7 +338,7 @@ export function withField<T extends KubeObject>(object: T, field: string, value:
 }
 
 function withGeneration<T extends KubeObject>(object: T, generation: number): T {
-  if (object.metadata.generation === generation) return object;
+  if ((object.metadata.generation ?? 0) === generation) return object;
   return { ...object, metadata: { ...object.metadata, generation } };
 }
 

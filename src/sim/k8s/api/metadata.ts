@@ -98,14 +98,15 @@ export function validateAnnotations(errors: FieldError[], annotations: StringMap
 function validateOwners(errors: FieldError[], owners: readonly OwnerReference[]): void {
   const field = 'metadata.ownerReferences';
   let controller = '';
-  for (const owner of owners) {
-    if (!/^([^/]*\/)?[^/]+$/.test(owner.apiVersion))
-      errors.push(invalid(`${field}.apiVersion`, owner.apiVersion, 'version must not be empty'));
-    for (const name of ['kind', 'name', 'uid'] as const) {
-      if ((owner[name] ?? '') === '') errors.push(invalid(`${field}.${name}`, '', 'must not be empty'));
+  for (const [i, owner] of owners.entries()) {
+    const at = `${field}[${i}]`;
+    if (owner.apiVersion && !/^([^/]*\/)?[^/]+$/.test(owner.apiVersion))
+      errors.push(invalid(`${at}.apiVersion`, owner.apiVersion, 'must be <group>/<version> or <version>'));
+    for (const name of ['apiVersion', 'kind', 'name', 'uid'] as const) {
+      if (!owner[name]) errors.push(required(`${at}.${name}`, 'must not be empty'));
     }
     if (owner.apiVersion === 'v1' && owner.kind === 'Event') {
-      errors.push(invalid(field, owner, '/v1, Kind=Event is disallowed from being an owner'));
+      errors.push(invalid(at, owner, '/v1, Kind=Event is disallowed from being an owner'));
     }
     if (owner.controller !== true) continue;
     const current = `${owner.kind}/${owner.name}`;

@@ -49,6 +49,13 @@ export function isDnsSubdomain(value: string): Complaints {
   return [...(long ? [maxLength(253)] : []), ...(right ? [] : [SUBDOMAIN_WRONG])];
 }
 
+/** A DNS subdomain that may have capital letters: names of drivers. */
+export function isCaselessSubdomain(value: string): Complaints {
+  const text = SUBDOMAIN_TEXT.replace('a lowercase', 'an').replace('lower case ', '');
+  const wrong = regexComplaint(text, SUBDOMAIN_FORMAT, 'Example.com');
+  return isDnsSubdomain(value.toLowerCase()).map((complaint) => (complaint === SUBDOMAIN_WRONG ? wrong : complaint));
+}
+
 /** A DNS label that starts with a letter (RFC 1035): names of Services. */
 export function isDns1035Label(value: string): Complaints {
   const long = value.length > 63;

@@ -43,6 +43,7 @@ import {
   autoscalingTable,
   batchTable,
   nodeTable,
+  podGroupTable,
   policyTable,
   schedulingTable,
 } from './schema/workload-tables.ts';
@@ -113,6 +114,7 @@ const TABLES: Readonly<Record<string, string>> = {
   meta: metaTable,
   apps: appsTable,
   batch: batchTable,
+  podgroup: podGroupTable,
   autoscaling: autoscalingTable,
   policy: policyTable,
   scheduling: schedulingTable,

@@ -87,11 +87,10 @@ function readPatch(bytes: Buffer, type: string): ReadBody {
   if (!PATCHES.has(type)) return { problem: { ...unsupportedMediaType('415: Unsupported Media Type'), details: {} } };
   const read = readText(bytes, type === 'application/apply-patch+yaml');
   if (!('complaint' in read)) return read;
-  const where = {
-    'application/apply-patch+yaml': 'error decoding YAML: error converting YAML to JSON: ',
-    'application/strategic-merge-patch+json': '',
-  }[type];
-  return { problem: badRequest(`${where ?? 'error decoding patch: '}${read.complaint}`) };
+  if (type !== 'application/apply-patch+yaml') return { problem: badRequest('invalid JSON patch') };
+  // The server first turns YAML into JSON for its audit log, but takes text that begins with a brace for JSON.
+  const step = /^\s*\{/.test(bytes.toString()) ? 'decoding patch: error converting YAML to JSON' : 'encoding patch';
+  return { problem: badRequest(`error ${step}: ${read.complaint}`) };
 }
 
 function readText(bytes: Buffer, isYaml: boolean): ParsedBody | { readonly complaint: string } {

@@ -33,11 +33,14 @@ const TIMES: ReadonlyMap<string, SchemaType> = new Map([
 
 const TEXT: Schema = { type: 'string' };
 /** What rules can read of every object. */
-const OBJECT_FIELDS = {
-  apiVersion: TEXT,
-  kind: TEXT,
-  metadata: { type: 'object', properties: { name: TEXT, generateName: TEXT } },
-};
+function objectFields(metadata: Schema | undefined): NonNullable<Schema['properties']> {
+  const name = (field: string, longest: number) => ({
+    ...TEXT,
+    maxLength: Math.min(metadata?.properties?.[field]?.maxLength ?? longest, longest),
+  });
+  const properties = { name: name('name', 253), generateName: name('generateName', 252) };
+  return { apiVersion: TEXT, kind: TEXT, metadata: { type: 'object', properties } };
+}
 
 /**
  * @param isRoot  the schema of the whole object
@@ -81,7 +84,8 @@ function objectType(schema: Schema, isRoot: boolean, path: string): SchemaType {
     own['kind'] &&
     own['apiVersion'];
   const isObject = isRoot || schema['x-kubernetes-embedded-resource'] === true;
-  const properties: Schema['properties'] = isObject && !hasMetadata ? { ...own, ...OBJECT_FIELDS } : own;
+  const properties: Schema['properties'] =
+    isObject && !hasMetadata ? { ...own, ...objectFields(own['metadata']) } : own;
   const fields = new Map<string, CelType>();
   let minBytes = 2;
   for (const [name, property] of Object.entries(properties)) {

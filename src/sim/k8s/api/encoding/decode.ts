@@ -141,6 +141,9 @@ function decodeField(decoding: Decoding, schema: TypeSchema, field: FieldSchema,
   decoding.fields.pop();
   decoding.holder = holder;
   if (field.off) return undefined;
+  // The disabled stop signal takes an otherwise empty lifecycle with it.
+  if (name === 'lifecycle' && isRecord(given) && typeof given['stopSignal'] === 'string' && isZero(value))
+    return undefined;
   if (field.pointer || field.always || type.kind === 'object') return value;
   // Raw JSON is a struct in Go, so it stays even when it is empty.
   if (type.kind === 'scalar' && type.scalar === 'any') return value;

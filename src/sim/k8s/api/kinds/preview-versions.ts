@@ -6,16 +6,12 @@ import type { Kind } from '../kind.ts';
 import type { KubeObject } from '../types.ts';
 import { mutatingadmissionpolicies, mutatingadmissionpolicybindings } from './access/admission-policies.ts';
 import { deviceclasses, resourceclaims, resourceclaimtemplates, resourceslices } from './cluster/devices.ts';
-import { ipaddresses } from './network/ipaddresses.ts';
-import { servicecidrs } from './network/servicecidrs.ts';
-import { volumeattributesclasses } from './storage/volumeattributesclasses.ts';
 
 export const previewVersions: readonly Kind[] = [
   ...[mutatingadmissionpolicies, mutatingadmissionpolicybindings].flatMap((kind) => [
     preview(kind, 'v1beta1'),
     preview(kind, 'v1alpha1'),
   ]),
-  ...[ipaddresses, servicecidrs, volumeattributesclasses].map((kind) => preview(kind, 'v1beta1')),
   ...[deviceclasses, resourceclaims, resourceclaimtemplates, resourceslices].map((kind) => preview(kind, 'v1beta2')),
 ];
 

@@ -70,6 +70,7 @@ function resetFields({ plural, subresources, custom }: Written, subresource: str
 
 const ALSO_KEPT_BY_STATUS: Readonly<Record<string, readonly FieldPath[]>> = {
   apiservices: [METADATA],
+  csinodes: [METADATA],
   deployments: [[...METADATA, 'f:labels']],
   flowschemas: [METADATA],
   pods: [

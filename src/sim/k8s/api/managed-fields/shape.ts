@@ -152,6 +152,7 @@ const ATOMIC_TYPES: ReadonlySet<string> = new Set([
   'core.ConfigMapKeySelector',
   'core.EndpointAddress',
   'core.EndpointPort',
+  'core.EvictionResponder',
   'core.FileKeySelector',
   'core.LocalObjectReference',
   'core.NodeSelector',

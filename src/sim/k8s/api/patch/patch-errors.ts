@@ -1,5 +1,6 @@
 /** Error messages for patches whose result cannot be decoded. */
 
+import { base64Problem } from '../../../lib/base64.ts';
 import { goText } from '../../../lib/go-template/format.ts';
 import { isRecord } from '../../../lib/is-record.ts';
 import { goEscape } from '../../../lib/json-text.ts';
@@ -15,13 +16,22 @@ type Fields = Readonly<Record<string, unknown>>;
  * @source staging/src/k8s.io/apiserver/pkg/endpoints/handlers/patch.go, gopkg.in/evanphx/json-patch.v4
  */
 export function patchedText(type: PatchType, object: unknown, patch: unknown, schema: string): string {
-  if (type === 'strategic') return goText(patch);
+  if (type === 'strategic') return goText(leftOfPatch(patch));
   const before = inGoOrder(object);
   const untouched = new Set<unknown>();
   remember(before, untouched);
   if (type === 'json') remember(patch, untouched);
   const after = applyPatch(type, before, patch, schema);
   return goEscape(JSON.stringify(after.ok ? sorted(after.value, untouched) : null));
+}
+
+/** Go's merge takes its directives out of the patch, and with an order also the list that it orders. */
+function leftOfPatch(patch: unknown): unknown {
+  if (Array.isArray(patch)) return patch.map(leftOfPatch);
+  if (!isRecord(patch)) return patch;
+  const isTaken = (key: string) => /^\$(retainKeys$|setElementOrder\/)/.test(key) || `$setElementOrder/${key}` in patch;
+  const left = Object.entries(patch).filter(([key]) => !isTaken(key));
+  return Object.fromEntries(left.map(([key, value]) => [key, leftOfPatch(value)]));
 }
 
 function remember(value: unknown, known: Set<unknown>): void {
@@ -61,6 +71,10 @@ function typeMismatch(type: TypeRef, value: unknown): string | undefined {
       if (problem !== undefined) return problem;
     }
     return undefined;
+  }
+  if (type.scalar === 'bytes' && typeof value === 'string') {
+    const problem = base64Problem(value);
+    return problem && `error decoding from json: ${problem}`;
   }
   const wanted = { string: 'string', bool: 'boolean', int32: 'number', int64: 'number', float64: 'number' }[
     type.scalar as string

@@ -23,6 +23,8 @@ const DIGEST = /^[a-z0-9]+(?:[.+_-][a-z0-9]+)*:[0-9a-fA-F]{32,}$/;
 
 export function parseImageReference(image: string): ReferenceResult {
   const wrong = (why = 'invalid reference format') => ({ ok: false, error: why }) as const;
+  if (/^[a-f\d]{64}$/.test(image))
+    return wrong(`invalid repository name (${image}), cannot specify 64-byte hexadecimal strings`);
   const at = image.indexOf('@');
   const digest = at < 0 ? '' : image.slice(at + 1);
   const named = at < 0 ? image : image.slice(0, at);

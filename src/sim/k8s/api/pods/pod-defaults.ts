@@ -21,7 +21,6 @@ import type {
   Volume,
 } from '../types.ts';
 import { parseImageReference } from './image-reference.ts';
-import { containersTotal, podLimits } from './pod-resources.ts';
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
@@ -43,8 +42,6 @@ export function defaultPod(pod: Pod): Pod {
     next.enableServiceLinks ??= true;
     spec = next;
   }
-  if (spec.resources?.limits ?? spec.resources?.requests) spec = defaultHugePages(spec);
-  if (spec.resources?.limits !== undefined) spec = defaultPodRequests(spec, spec.resources, spec.resources.limits);
   if (spec.hostNetwork === true) spec = defaultHostPorts(spec);
   if ((spec.terminationGracePeriodSeconds ?? 0) < 0) spec = { ...spec, terminationGracePeriodSeconds: 1 };
   return spec === pod.spec ? pod : { ...pod, spec };
@@ -211,31 +208,6 @@ function requestsFromLimits(container: Container): Container {
   const changed = { ...container, resources: { ...container.resources, requests: { ...requests, ...missing } } };
   withRequests.set(container, changed);
   return changed;
-}
-
-/** Defaults of pod-level requests: the containers' total requests, or else the pod-level limit. */
-function defaultPodRequests(spec: PodSpec, resources: ResourceRequirements, limits: ResourceList): PodSpec {
-  const requests: Record<string, Quantity> = { ...resources.requests };
-  for (const resource of ['cpu', 'memory']) {
-    if (requests[resource] !== undefined) continue;
-    const together = containersTotal(spec, 'requests', resource);
-    if (together !== undefined) requests[resource] = together;
-  }
-  for (const resource in limits) {
-    const supported = resource === 'cpu' || resource === 'memory' || resource.startsWith('hugepages-');
-    if (supported && requests[resource] === undefined) requests[resource] = limits[resource] ?? '0';
-  }
-  const same = Object.keys(requests).length === Object.keys(resources.requests ?? {}).length;
-  return same ? spec : { ...spec, resources: { ...resources, requests } };
-}
-
-/** A pod with resources of its own gets the limits of huge pages that its containers have. */
-function defaultHugePages(spec: PodSpec): PodSpec {
-  const own = { ...spec.resources?.requests, ...spec.resources?.limits };
-  const missing = Object.keys(podLimits(spec)).filter((name) => name.startsWith('hugepages-') && !(name in own));
-  if (missing.length === 0) return spec;
-  const added = Object.fromEntries(missing.map((name) => [name, containersTotal(spec, 'limits', name) ?? '0']));
-  return { ...spec, resources: { ...spec.resources, limits: { ...spec.resources?.limits, ...added } } };
 }
 
 function defaultHostPorts(spec: PodSpec): PodSpec {

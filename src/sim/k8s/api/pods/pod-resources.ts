@@ -73,13 +73,18 @@ export function containersTotal(spec: PodSpec, which: 'requests' | 'limits', res
   return running === undefined || compareQuantities(initializing, running) > 0 ? initializing : running;
 }
 
+/** Whether a pod can have this resource for all its containers together. */
+export function isPodLevelResource(name: string): boolean {
+  return name === 'cpu' || name === 'memory' || name.startsWith('hugepages-');
+}
+
 function podAmounts(spec: PodSpec, which: 'requests' | 'limits'): Amounts {
   const running: Record<string, number> = {};
   for (const container of spec.containers ?? []) addTo(running, container.resources?.[which]);
   if (spec.initContainers !== undefined) addInitContainers(running, spec.initContainers, which);
   const podLevel = spec.resources?.[which];
   for (const resource in podLevel) {
-    if (resource === 'cpu' || resource === 'memory' || resource.startsWith('hugepages-')) {
+    if (isPodLevelResource(resource)) {
       running[resource] = resourceBaseUnits(resource, podLevel[resource] ?? 0);
     }
   }
@@ -128,8 +133,9 @@ export type QosClass = 'Guaranteed' | 'Burstable' | 'BestEffort';
 /** QoS class. Guaranteed: all containers have cpu and memory limits equal to their requests. BestEffort: no requests or limits. Otherwise Burstable. */
 export function podQosClass(pod: Pod): QosClass {
   const { spec } = pod;
-  // Even empty pod-level resources hide those of the containers, as in the real server.
-  if (spec.resources) return qosOf([{ name: '', resources: spec.resources }]);
+  const { resources } = spec;
+  if (resources && Object.keys({ ...resources.requests, ...resources.limits }).some(isPodLevelResource))
+    return qosOf([{ name: '', resources }]);
   return qosOf(
     spec.initContainers === undefined ? (spec.containers ?? []) : [...(spec.containers ?? []), ...spec.initContainers],
   );

@@ -52,13 +52,17 @@ export const storageTable = `
 StorageClass ...meta.TypeMeta metadata:meta.ObjectMeta provisioner!:string parameters:{}string
   reclaimPolicy:*core.PersistentVolumeReclaimPolicy mountOptions:[]string allowVolumeExpansion:*bool
   volumeBindingMode:*VolumeBindingMode allowedTopologies:[]core.TopologySelectorTerm
-CSINode ...meta.TypeMeta metadata:meta.ObjectMeta spec!:CSINodeSpec
+CSINode ...meta.TypeMeta metadata:meta.ObjectMeta spec!:CSINodeSpec status:CSINodeStatus
 CSIDriver ...meta.TypeMeta metadata:meta.ObjectMeta spec!:CSIDriverSpec
 VolumeAttachment ...meta.TypeMeta metadata:meta.ObjectMeta spec!:VolumeAttachmentSpec status:VolumeAttachmentStatus
 CSIStorageCapacity ...meta.TypeMeta metadata:meta.ObjectMeta nodeTopology:*meta.LabelSelector
   storageClassName!:string capacity:*Quantity maximumVolumeSize:*Quantity
 VolumeAttributesClass ...meta.TypeMeta metadata:meta.ObjectMeta driverName!:string parameters:{}string
 CSINodeSpec drivers!:[]CSINodeDriver~name@name
+CSINodeStatus storageHealth%:[]StorageHealth~name@name
+StorageHealth name!:string healthConditions:[]StorageHealthCondition
+StorageHealthCondition status!:StorageHealthStatusType reason!:string message:string
+  accessMode:*core.PersistentVolumeAccessMode volumeMode:*core.PersistentVolumeMode lastTransitionTime:Time
 CSIDriverSpec attachRequired:*bool podInfoOnMount:*bool volumeLifecycleModes:[]VolumeLifecycleMode@set
   storageCapacity:*bool fsGroupPolicy:*FSGroupPolicy tokenRequests:[]TokenRequest requiresRepublish:*bool
   seLinuxMount:*bool nodeAllocatableUpdatePeriodSeconds:*int64 serviceAccountTokenInSecrets:*bool

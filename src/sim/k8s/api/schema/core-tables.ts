@@ -32,7 +32,9 @@ PodStatus observedGeneration#17:int64 phase#1:PodPhase conditions:[]PodCondition
   containerStatuses#8:[]ContainerStatus qosClass:PodQOSClass ephemeralContainerStatuses#13:[]ContainerStatus
   resize:PodResizeStatus resourceClaimStatuses:[]PodResourceClaimStatus~name^@name
   extendedResourceClaimStatus#18:*PodExtendedResourceClaimStatus allocatedResources:{}Quantity
-  resources:*ResourceRequirements nodeAllocatableResourceClaimStatuses:[]NodeAllocatableResourceClaimStatus
+  resources:*ResourceRequirements
+  nodeAllocatableResourceClaimStatuses%:[]NodeAllocatableResourceClaimStatus~resourceClaimName@resourceClaimName
+  volumeHealth%:[]PodVolumeHealth@name
 PodSpec volumes:[]Volume~name^@name initContainers#20:[]Container~name@name containers!#2:[]Container~name@name
   ephemeralContainers#34:[]EphemeralContainer~name@name restartPolicy#3:RestartPolicy
   terminationGracePeriodSeconds:*int64 activeDeadlineSeconds:*int64 dnsPolicy:DNSPolicy nodeSelector:{}string@atomic
@@ -45,9 +47,9 @@ PodSpec volumes:[]Volume~name^@name initContainers#20:[]Container~name@name cont
   topologySpreadConstraints:[]TopologySpreadConstraint~topologyKey@topologyKey,whenUnsatisfiable
   setHostnameAsFQDN#35:*bool os:*PodOS hostUsers:*bool schedulingGates:[]PodSchedulingGate~name@name
   resourceClaims:[]PodResourceClaim~name^@name resources:*ResourceRequirements hostnameOverride:*string
-  schedulingGroup%#43:*PodSchedulingGroup
+  schedulingGroup%#43:*PodSchedulingGroup evictionResponders%:[]EvictionResponder~name@name
 NodeSpec podCIDR:string podCIDRs#7:[]string~@set providerID#3:string unschedulable:bool taints:[]Taint
-  configSource:*NodeConfigSource externalID#2:string
+  configSource:*NodeConfigSource externalID#2:string podPreemptionPolicy%#8:*NodePodPreemptionPolicy
 NodeStatus capacity:{}Quantity allocatable:{}Quantity phase:NodePhase conditions:[]NodeCondition~type@type
   addresses:[]NodeAddress~type@type daemonEndpoints:NodeDaemonEndpoints nodeInfo:NodeSystemInfo
   images:[]ContainerImage volumesInUse:[]UniqueVolumeName volumesAttached:[]AttachedVolume config:*NodeConfigStatus
@@ -79,7 +81,7 @@ PersistentVolumeClaimSpec accessModes:[]PersistentVolumeAccessMode selector#4:*m
 PersistentVolumeClaimStatus phase:PersistentVolumeClaimPhase accessModes:[]PersistentVolumeAccessMode
   capacity:{}Quantity conditions:[]PersistentVolumeClaimCondition~type@type allocatedResources:{}Quantity
   allocatedResourceStatuses#7:{}ClaimResourceStatus currentVolumeAttributesClassName:*string
-  modifyVolumeStatus:*ModifyVolumeStatus
+  modifyVolumeStatus:*ModifyVolumeStatus healthStatus%:*VolumeHealthStatus
 ResourceQuotaStatus hard:{}Quantity used:{}Quantity
 ResourceQuotaSpec hard:{}Quantity scopes:[]ResourceQuotaScope scopeSelector:*ScopeSelector
 LimitRangeSpec limits!:[]LimitRangeItem
@@ -98,7 +100,15 @@ ContainerStatus name!:string state:ContainerState lastState:ContainerState ready
   resources:*ResourceRequirements volumeMounts:[]VolumeMountStatus~mountPath@mountPath user:*ContainerUser
   allocatedResourcesStatus:[]ResourceStatus~name@name stopSignal:*Signal
 ResourceRequirements limits:{}Quantity requests:{}Quantity claims:[]ResourceClaim@name
-NodeAllocatableResourceClaimStatus resourceClaimName!:string containers:[]string@set resources!:{}Quantity
+NodeAllocatableResourceClaimStatus resourceClaimName!:string containers:[]string@set
+  mapping#4:[]NodeAllocatableMappedResources~name@name overhead:[]NodeAllocatableOverheadResources~name@name
+NodeAllocatableMappedResources name!:ResourceName quantity!:*Quantity
+NodeAllocatableOverheadResources name!:ResourceName perPod:*Quantity perContainer:*Quantity
+PodVolumeHealth name!:string healthConditions:[]VolumeHealthCondition~status@status,reason lastTransitionTime:Time
+VolumeHealthStatus healthConditions:[]VolumeHealthCondition~status@status,reason lastTransitionTime:Time
+VolumeHealthCondition status!:VolumeHealthStatusType reason!:string message:string
+EvictionResponder name!:string priority!:*int32
+NodePodPreemptionPolicy disableResizePreemption:[]string@set
 PodCondition type!:PodConditionType observedGeneration#7:int64 status!#2:ConditionStatus lastProbeTime:Time
   lastTransitionTime:Time reason:string message:string
 PodResourceClaimStatus name!:string resourceClaimName:*string
@@ -139,7 +149,7 @@ NodeAddress type!:NodeAddressType address!:string
 NodeRuntimeHandler name?:string features:*NodeRuntimeHandlerFeatures
 NodeSystemInfo machineID!:string systemUUID!:string bootID!:string kernelVersion!:string osImage!:string
   containerRuntimeVersion!:string kubeletVersion!:string kubeProxyVersion!:string operatingSystem!:string
-  architecture!:string swap:*NodeSwapStatus
+  architecture!:string swap:*NodeSwapStatus runningInUserNamespace:*bool
 NodeFeatures supplementalGroupsPolicy:*bool
 NodeCondition type!:NodeConditionType status!:ConditionStatus lastHeartbeatTime:Time lastTransitionTime:Time
   reason:string message:string
@@ -183,7 +193,7 @@ ResourceClaim name!:string request:string
 Lifecycle postStart:*LifecycleHandler preStop:*LifecycleHandler stopSignal%:*Signal
 EnvVar name!:string value:string valueFrom:*EnvVarSource
 VolumeMount name!:string readOnly:bool recursiveReadOnly#7:*RecursiveReadOnlyMode mountPath!#3:string subPath:string
-  mountPropagation:*MountPropagationMode subPathExpr:string
+  mountPropagation:*MountPropagationMode subPathExpr:string bindMountOptions%#8:[]string@set
 ContainerResizePolicy resourceName!:ResourceName restartPolicy!:ResourceResizeRestartPolicy
 Probe ...ProbeHandler initialDelaySeconds:int32 timeoutSeconds:int32 periodSeconds:int32 successThreshold:int32
   failureThreshold:int32 terminationGracePeriodSeconds:*int64
@@ -286,18 +296,18 @@ PodAffinityTerm labelSelector:*meta.LabelSelector namespaces:[]string topologyKe
   namespaceSelector:*meta.LabelSelector matchLabelKeys:[]string mismatchLabelKeys:[]string
 PreferredSchedulingTerm weight!:int32 preference!:NodeSelectorTerm
 ImageVolumeSource reference:string pullPolicy:PullPolicy
-ConfigMapVolumeSource ...LocalObjectReference items:[]KeyToPath defaultMode:*int32 optional:*bool
+ConfigMapVolumeSource ...LocalObjectReference items:[]KeyToPath defaultMode:*int32 optional:*bool defaultUser%:*int64
 GlusterfsVolumeSource endpoints!:string path!:string readOnly:bool
 StorageOSVolumeSource volumeName:string volumeNamespace:string fsType:string readOnly:bool
   secretRef:*LocalObjectReference
-SecretVolumeSource secretName:string items:[]KeyToPath defaultMode:*int32 optional:*bool
+SecretVolumeSource secretName:string items:[]KeyToPath defaultMode:*int32 optional:*bool defaultUser%:*int64
 ISCSIVolumeSource targetPortal!:string iqn!:string lun!:int32 iscsiInterface:string fsType:string readOnly:bool
   portals:[]string chapAuthDiscovery:bool chapAuthSession#11:bool secretRef#10:*LocalObjectReference
   initiatorName#12:*string
 CephFSVolumeSource monitors!:[]string path:string user:string secretFile:string secretRef:*LocalObjectReference
   readOnly:bool
-EmptyDirVolumeSource medium:StorageMedium sizeLimit:*Quantity
-DownwardAPIVolumeSource items:[]DownwardAPIVolumeFile defaultMode:*int32
+EmptyDirVolumeSource medium:StorageMedium sizeLimit:*Quantity mode%:*int32
+DownwardAPIVolumeSource items:[]DownwardAPIVolumeFile defaultMode:*int32 defaultUser%:*int64
 CSIVolumeSource driver!:string readOnly:*bool fsType:*string volumeAttributes:{}string
   nodePublishSecretRef:*LocalObjectReference
 RBDVolumeSource monitors!:[]string image!:string fsType:string pool:string user:string keyring:string
@@ -310,12 +320,13 @@ EphemeralVolumeSource volumeClaimTemplate:*PersistentVolumeClaimTemplate
 ScaleIOVolumeSource gateway!:string system!:string secretRef!:*LocalObjectReference sslEnabled:bool
   protectionDomain:string storagePool:string storageMode:string volumeName:string fsType:string readOnly:bool
 GitRepoVolumeSource repository!:string revision:string directory:string
-ProjectedVolumeSource sources?:[]VolumeProjection defaultMode:*int32
+ProjectedVolumeSource sources?:[]VolumeProjection defaultMode:*int32 defaultUser%:*int64
 PortStatus port!:int32 protocol!:Protocol error:*string
 NodeSelectorTerm matchExpressions:[]NodeSelectorRequirement matchFields:[]NodeSelectorRequirement
 SecretReference name:string namespace:string
 ImageVolumeStatus imageRef+:string
 HTTPGetAction path:string port!:IntOrString host:string scheme:URIScheme httpHeaders:[]HTTPHeader
+  protocol%:*HTTPProtocol
 TCPSocketAction port!:IntOrString host:string
 ExecAction command:[]string
 SleepAction seconds!:int64
@@ -324,9 +335,10 @@ ObjectFieldSelector apiVersion:string fieldPath!:string
 FileKeySelector volumeName!:string path!:string key!:string optional:*bool
 ResourceFieldSelector containerName:string resource!:string divisor?:Quantity
 SecretKeySelector ...LocalObjectReference key!:string optional:*bool
-GRPCAction port!:int32 service:*string
-KeyToPath key!:string path!:string mode:*int32
+GRPCAction port!:int32 service:*string mode%:*GRPCProbeMode
+KeyToPath key!:string path!:string mode:*int32 user%:*int64
 DownwardAPIVolumeFile path!:string fieldRef:*ObjectFieldSelector resourceFieldRef:*ResourceFieldSelector mode:*int32
+  user%:*int64
 PersistentVolumeClaimTemplate metadata:meta.ObjectMeta spec!:PersistentVolumeClaimSpec
 VolumeProjection secret:*SecretProjection downwardAPI:*DownwardAPIProjection configMap:*ConfigMapProjection
   serviceAccountToken:*ServiceAccountTokenProjection clusterTrustBundle%:*ClusterTrustBundleProjection
@@ -335,10 +347,10 @@ NodeSelectorRequirement key!:string operator!:NodeSelectorOperator values:[]stri
 HTTPHeader name!:string value!:string
 DownwardAPIProjection items:[]DownwardAPIVolumeFile
 ConfigMapProjection ...LocalObjectReference items:[]KeyToPath optional#4:*bool
-ServiceAccountTokenProjection audience:string expirationSeconds:*int64 path!:string
+ServiceAccountTokenProjection audience:string expirationSeconds:*int64 path!:string user%:*int64
 SecretProjection ...LocalObjectReference items:[]KeyToPath optional#4:*bool
 ClusterTrustBundleProjection name:*string signerName:*string labelSelector:*meta.LabelSelector optional#5:*bool
-  path!#4:string
+  path!#4:string user%#6:*int64
 PodCertificateProjection signerName+:string keyType+:string maxExpirationSeconds:*int32 credentialBundlePath:string
-  keyPath:string certificateChainPath:string userAnnotations:{}string
+  keyPath:string certificateChainPath:string userAnnotations:{}string user%:*int64
 `;

@@ -103,8 +103,8 @@ APIServiceCondition type!:APIServiceConditionType status!:ConditionStatus lastTr
 `;
 
 export const flowcontrolTable = `
-FlowSchema ...meta.TypeMeta metadata:meta.ObjectMeta spec:FlowSchemaSpec status:FlowSchemaStatus
-PriorityLevelConfiguration ...meta.TypeMeta metadata:meta.ObjectMeta spec:PriorityLevelConfigurationSpec
+FlowSchema ...meta.TypeMeta metadata:meta.ObjectMeta spec+:FlowSchemaSpec status:FlowSchemaStatus
+PriorityLevelConfiguration ...meta.TypeMeta metadata:meta.ObjectMeta spec+:PriorityLevelConfigurationSpec
   status:PriorityLevelConfigurationStatus
 FlowSchemaSpec priorityLevelConfiguration!:PriorityLevelConfigurationReference matchingPrecedence?:int32
   distinguisherMethod:*FlowDistinguisherMethod rules:[]PolicyRulesWithSubjects
@@ -116,11 +116,11 @@ PolicyRulesWithSubjects subjects!:[]Subject resourceRules:[]ResourcePolicyRule
   nonResourceRules:[]NonResourcePolicyRule
 PriorityLevelConfigurationReference name!:string
 FlowDistinguisherMethod type!:FlowDistinguisherMethodType
-FlowSchemaCondition type:FlowSchemaConditionType status:ConditionStatus lastTransitionTime:Time reason:string
+FlowSchemaCondition type+:FlowSchemaConditionType status:ConditionStatus lastTransitionTime:Time reason:string
   message:string
-PriorityLevelConfigurationCondition type:PriorityLevelConfigurationConditionType status:ConditionStatus
+PriorityLevelConfigurationCondition type+:PriorityLevelConfigurationConditionType status:ConditionStatus
   lastTransitionTime:Time reason:string message:string
-LimitedPriorityLevelConfiguration nominalConcurrencyShares:*int32 limitResponse:LimitResponse
+LimitedPriorityLevelConfiguration nominalConcurrencyShares:*int32 limitResponse+:LimitResponse
   lendablePercent:*int32 borrowingLimitPercent:*int32
 ExemptPriorityLevelConfiguration nominalConcurrencyShares:*int32 lendablePercent:*int32
 Subject kind!:SubjectKind user:*UserSubject group:*GroupSubject serviceAccount:*ServiceAccountSubject

@@ -7,13 +7,14 @@
 export const internalTable = `
 PodSpec Volumes:[]Volume InitContainers:[]Container Containers:[]Container EphemeralContainers:[]EphemeralContainer
   RestartPolicy:s TerminationGracePeriodSeconds:*i ActiveDeadlineSeconds:*i DNSPolicy=dnsPolicy:s NodeSelector:{}
-  ServiceAccountName:s AutomountServiceAccountToken:*b NodeName:s SecurityContext:*PodSecurityContext
-  ImagePullSecrets:[]LocalObjectReference Hostname:s Subdomain:s SetHostnameAsFQDN:*b Affinity:*Affinity
-  SchedulerName:s Tolerations:[]Toleration HostAliases:[]HostAlias PriorityClassName:s Priority:*i
-  PreemptionPolicy:*s DNSConfig=dnsConfig:*PodDNSConfig ReadinessGates:[]PodReadinessGate RuntimeClassName:*s
-  Overhead:{} EnableServiceLinks:*b TopologySpreadConstraints:[]TopologySpreadConstraint OS=os:*PodOS
+  ServiceAccountName:s DeprecatedServiceAccount=serviceAccount:s AutomountServiceAccountToken:*b NodeName:s
+  HostNetwork:b HostPID:b HostIPC:b ShareProcessNamespace:*b SecurityContext:*PodSecurityContext
+  ImagePullSecrets:[]LocalObjectReference Hostname:s Subdomain:s Affinity:*Affinity SchedulerName:s
+  Tolerations:[]Toleration HostAliases:[]HostAlias PriorityClassName:s Priority:*i DNSConfig=dnsConfig:*PodDNSConfig
+  ReadinessGates:[]PodReadinessGate RuntimeClassName:*s EnableServiceLinks:*b PreemptionPolicy:*s Overhead:{}
+  TopologySpreadConstraints:[]TopologySpreadConstraint SetHostnameAsFQDN:*b OS=os:*PodOS HostUsers:*b
   SchedulingGates:[]PodSchedulingGate ResourceClaims:[]PodResourceClaim Resources:*ResourceRequirements
-  HostnameOverride:*s SchedulingGroup:*PodSchedulingGroup
+  HostnameOverride:*s SchedulingGroup:*PodSchedulingGroup EvictionResponders:[]e
 ServicePort Name:s Protocol:s AppProtocol:*s Port:i TargetPort:o NodePort:i
 Taint Key:s Value:s Effect:s TimeAdded:*t
 ResourceRequirements Limits:{} Requests:{} Claims:[]ResourceClaim
@@ -27,10 +28,9 @@ Container Name:s Image:s Command:[]s Args:[]s WorkingDir:s Ports:[]ContainerPort
   LivenessProbe:*Probe ReadinessProbe:*Probe StartupProbe:*Probe Lifecycle:*Lifecycle TerminationMessagePath:s
   TerminationMessagePolicy:s ImagePullPolicy:s SecurityContext:*SecurityContext Stdin:b StdinOnce:b TTY=tty:b
 EphemeralContainer ...EphemeralContainerCommon TargetContainerName:s
-PodSecurityContext HostNetwork:b HostPID:b HostIPC:b ShareProcessNamespace:*b HostUsers:*b
-  SELinuxOptions=seLinuxOptions:*SELinuxOptions WindowsOptions:*WindowsSecurityContextOptions RunAsUser:*i
-  RunAsGroup:*i RunAsNonRoot:*b SupplementalGroups:[]i SupplementalGroupsPolicy:*s FSGroup=fsGroup:*i
-  FSGroupChangePolicy=fsGroupChangePolicy:*s Sysctls:[]Sysctl SeccompProfile:*SeccompProfile
+PodSecurityContext SELinuxOptions=seLinuxOptions:*SELinuxOptions WindowsOptions:*WindowsSecurityContextOptions
+  RunAsUser:*i RunAsGroup:*i RunAsNonRoot:*b SupplementalGroups:[]i SupplementalGroupsPolicy:*s FSGroup=fsGroup:*i
+  Sysctls:[]Sysctl FSGroupChangePolicy=fsGroupChangePolicy:*s SeccompProfile:*SeccompProfile
   AppArmorProfile:*AppArmorProfile SELinuxChangePolicy=seLinuxChangePolicy:*s
 LocalObjectReference Name:s
 Affinity NodeAffinity:*NodeAffinity PodAffinity:*PodAffinity PodAntiAffinity:*PodAntiAffinity
@@ -56,20 +56,20 @@ VolumeSource HostPath:*HostPathVolumeSource EmptyDir:*EmptyDirVolumeSource
   AWSElasticBlockStore=awsElasticBlockStore:*AWSElasticBlockStoreVolumeSource GitRepo:*GitRepoVolumeSource
   Secret:*SecretVolumeSource NFS=nfs:*NFSVolumeSource ISCSI=iscsi:*ISCSIVolumeSource
   Glusterfs:*GlusterfsVolumeSource PersistentVolumeClaim:*PersistentVolumeClaimVolumeSource RBD=rbd:*RBDVolumeSource
-  Quobyte:*QuobyteVolumeSource FlexVolume:*FlexVolumeSource Cinder:*CinderVolumeSource
+  FlexVolume:*FlexVolumeSource Cinder:*CinderVolumeSource
   CephFS=cephfs:*CephFSVolumeSource Flocker:*FlockerVolumeSource DownwardAPI:*DownwardAPIVolumeSource
   FC=fc:*FCVolumeSource AzureFile:*AzureFileVolumeSource ConfigMap:*ConfigMapVolumeSource
-  VsphereVolume:*VsphereVirtualDiskVolumeSource AzureDisk:*AzureDiskVolumeSource
+  VsphereVolume:*VsphereVirtualDiskVolumeSource Quobyte:*QuobyteVolumeSource AzureDisk:*AzureDiskVolumeSource
   PhotonPersistentDisk:*PhotonPersistentDiskVolumeSource Projected:*ProjectedVolumeSource
   PortworxVolume:*PortworxVolumeSource ScaleIO:*ScaleIOVolumeSource StorageOS=storageos:*StorageOSVolumeSource
   CSI=csi:*CSIVolumeSource Ephemeral:*EphemeralVolumeSource Image:*ImageVolumeSource
 PersistentVolumeSource GCEPersistentDisk=gcePersistentDisk:*GCEPersistentDiskVolumeSource
   AWSElasticBlockStore=awsElasticBlockStore:*AWSElasticBlockStoreVolumeSource HostPath:*HostPathVolumeSource
   Glusterfs:*GlusterfsPersistentVolumeSource NFS=nfs:*NFSVolumeSource RBD=rbd:*RBDPersistentVolumeSource
-  Quobyte:*QuobyteVolumeSource ISCSI=iscsi:*ISCSIPersistentVolumeSource FlexVolume:*FlexPersistentVolumeSource
+  ISCSI=iscsi:*ISCSIPersistentVolumeSource
   Cinder:*CinderPersistentVolumeSource CephFS=cephfs:*CephFSPersistentVolumeSource FC=fc:*FCVolumeSource
-  Flocker:*FlockerVolumeSource AzureFile:*AzureFilePersistentVolumeSource
-  VsphereVolume:*VsphereVirtualDiskVolumeSource AzureDisk:*AzureDiskVolumeSource
+  Flocker:*FlockerVolumeSource FlexVolume:*FlexPersistentVolumeSource AzureFile:*AzureFilePersistentVolumeSource
+  VsphereVolume:*VsphereVirtualDiskVolumeSource Quobyte:*QuobyteVolumeSource AzureDisk:*AzureDiskVolumeSource
   PhotonPersistentDisk:*PhotonPersistentDiskVolumeSource PortworxVolume:*PortworxVolumeSource
   ScaleIO:*ScaleIOPersistentVolumeSource Local:*LocalVolumeSource StorageOS=storageos:*StorageOSPersistentVolumeSource
   CSI=csi:*CSIPersistentVolumeSource
@@ -94,6 +94,7 @@ EnvVar Name:s Value:s ValueFrom:*EnvVarSource
 ContainerResizePolicy ResourceName:s RestartPolicy:s
 ContainerRestartRule Action:s ExitCodes:*ContainerRestartRuleOnExitCodes
 VolumeMount Name:s ReadOnly:b RecursiveReadOnly:*s MountPath:s SubPath:s MountPropagation:*s SubPathExpr:s
+  BindMountOptions:[]s
 VolumeDevice Name:s DevicePath:s
 Probe ...ProbeHandler InitialDelaySeconds:i TimeoutSeconds:i PeriodSeconds:i SuccessThreshold:i FailureThreshold:i
   TerminationGracePeriodSeconds:*i
@@ -112,11 +113,11 @@ PodAntiAffinity RequiredDuringSchedulingIgnoredDuringExecution:[]PodAffinityTerm
   PreferredDuringSchedulingIgnoredDuringExecution:[]WeightedPodAffinityTerm
 PodDNSConfigOption Name:s Value:*s
 HostPathVolumeSource Path:s Type:*s
-EmptyDirVolumeSource Medium:s SizeLimit:*q
+EmptyDirVolumeSource Medium:s SizeLimit:*q Mode:*i
 GCEPersistentDiskVolumeSource PDName=pdName:s FSType=fsType:s Partition:i ReadOnly:b
 AWSElasticBlockStoreVolumeSource VolumeID:s FSType=fsType:s Partition:i ReadOnly:b
 GitRepoVolumeSource Repository:s Revision:s Directory:s
-SecretVolumeSource SecretName:s Items:[]KeyToPath DefaultMode:*i Optional:*b
+SecretVolumeSource SecretName:s Items:[]KeyToPath DefaultMode:*i Optional:*b DefaultUser:*i
 NFSVolumeSource Server:s Path:s ReadOnly:b
 ISCSIVolumeSource TargetPortal:s IQN=iqn:s Lun:i ISCSIInterface=iscsiInterface:s FSType=fsType:s ReadOnly:b
   Portals:[]s DiscoveryCHAPAuth=chapAuthDiscovery:b SessionCHAPAuth=chapAuthSession:b
@@ -130,14 +131,14 @@ FlexVolumeSource Driver:s FSType=fsType:s SecretRef:*LocalObjectReference ReadOn
 CinderVolumeSource VolumeID:s FSType=fsType:s ReadOnly:b SecretRef:*LocalObjectReference
 CephFSVolumeSource Monitors:[]s Path:s User:s SecretFile:s SecretRef:*LocalObjectReference ReadOnly:b
 FlockerVolumeSource DatasetName:s DatasetUUID:s
-DownwardAPIVolumeSource Items:[]DownwardAPIVolumeFile DefaultMode:*i
+DownwardAPIVolumeSource Items:[]DownwardAPIVolumeFile DefaultMode:*i DefaultUser:*i
 FCVolumeSource TargetWWNs:[]s Lun:*i FSType=fsType:s ReadOnly:b WWIDs=wwids:[]s
 AzureFileVolumeSource SecretName:s ShareName:s ReadOnly:b
-ConfigMapVolumeSource ...LocalObjectReference Items:[]KeyToPath DefaultMode:*i Optional:*b
+ConfigMapVolumeSource ...LocalObjectReference Items:[]KeyToPath DefaultMode:*i Optional:*b DefaultUser:*i
 VsphereVirtualDiskVolumeSource VolumePath:s FSType=fsType:s StoragePolicyName:s StoragePolicyID:s
 AzureDiskVolumeSource DiskName:s DataDiskURI=diskURI:s CachingMode:*s FSType=fsType:*s ReadOnly:*b Kind:*s
 PhotonPersistentDiskVolumeSource PdID:s FSType=fsType:s
-ProjectedVolumeSource Sources:[]VolumeProjection DefaultMode:*i
+ProjectedVolumeSource Sources:[]VolumeProjection DefaultMode:*i DefaultUser:*i
 PortworxVolumeSource VolumeID:s FSType=fsType:s ReadOnly:b
 ScaleIOVolumeSource Gateway:s System:s SecretRef:*LocalObjectReference SSLEnabled=sslEnabled:b ProtectionDomain:s
   StoragePool:s StorageMode:s VolumeName:s FSType=fsType:s ReadOnly:b
@@ -160,30 +161,36 @@ PreferredSchedulingTerm Weight:i Preference:NodeSelectorTerm
 PodAffinityTerm LabelSelector:*e Namespaces:[]s TopologyKey:s NamespaceSelector:*e MatchLabelKeys:[]s
   MismatchLabelKeys:[]s
 WeightedPodAffinityTerm Weight:i PodAffinityTerm:PodAffinityTerm
-KeyToPath Key:s Path:s Mode:*i
-DownwardAPIVolumeFile Path:s FieldRef:*ObjectFieldSelector ResourceFieldRef:*ResourceFieldSelector Mode:*i
+KeyToPath Key:s Path:s Mode:*i User:*i
+DownwardAPIVolumeFile Path:s FieldRef:*ObjectFieldSelector ResourceFieldRef:*ResourceFieldSelector Mode:*i User:*i
 VolumeProjection Secret:*SecretProjection DownwardAPI:*DownwardAPIProjection ConfigMap:*ConfigMapProjection
   ServiceAccountToken:*ServiceAccountTokenProjection ClusterTrustBundle:*ClusterTrustBundleProjection
   PodCertificate:*PodCertificateProjection
 PersistentVolumeClaimTemplate Spec:PersistentVolumeClaimSpec
+PersistentVolumeClaim Spec:PersistentVolumeClaimSpec Status:PersistentVolumeClaimStatus
+PersistentVolumeClaimStatus Phase:s AccessModes:[]s Capacity:{} Conditions:[]PersistentVolumeClaimCondition
+  AllocatedResources:{} AllocatedResourceStatuses:{} CurrentVolumeAttributesClassName:*s
+  ModifyVolumeStatus:*ModifyVolumeStatus HealthStatus:*e
+PersistentVolumeClaimCondition Type:s Status:s LastProbeTime:t LastTransitionTime:t Reason:s Message:s
+ModifyVolumeStatus TargetVolumeAttributesClassName:s Status:s
 ObjectFieldSelector APIVersion=apiVersion:s FieldPath:s
 ResourceFieldSelector ContainerName:s Resource:s Divisor:q
 ConfigMapKeySelector ...LocalObjectReference Key:s Optional:*b
 SecretKeySelector ...LocalObjectReference Key:s Optional:*b
 FileKeySelector VolumeName:s Path:s Key:s Optional:*b
 ExecAction Command:[]s
-HTTPGetAction Path:s Port:o Host:s Scheme:s HTTPHeaders=httpHeaders:[]HTTPHeader
+HTTPGetAction Path:s Port:o Host:s Scheme:s HTTPHeaders=httpHeaders:[]HTTPHeader Protocol:*s
 TCPSocketAction Port:o Host:s
-GRPCAction Port:i Service:*s
+GRPCAction Port:i Service:*s Mode:*s
 SleepAction Seconds:i
 NodeSelectorTerm MatchExpressions:[]NodeSelectorRequirement MatchFields:[]NodeSelectorRequirement
 SecretProjection ...LocalObjectReference Items:[]KeyToPath Optional:*b
 DownwardAPIProjection Items:[]DownwardAPIVolumeFile
 ConfigMapProjection ...LocalObjectReference Items:[]KeyToPath Optional:*b
-ServiceAccountTokenProjection Audience:s ExpirationSeconds:i Path:s
-ClusterTrustBundleProjection Name:*s SignerName:*s LabelSelector:*e Optional:*b Path:s
+ServiceAccountTokenProjection Audience:s ExpirationSeconds:*i Path:s User:*i
+ClusterTrustBundleProjection Name:*s SignerName:*s LabelSelector:*e Optional:*b Path:s User:*i
 PodCertificateProjection SignerName:s KeyType:s MaxExpirationSeconds:*i CredentialBundlePath:s KeyPath:s
-  CertificateChainPath:s UserAnnotations:{}
+  CertificateChainPath:s UserAnnotations:{} User:*i
 PersistentVolumeClaimSpec AccessModes:[]s Selector:*e Resources:VolumeResourceRequirements VolumeName:s
   StorageClassName:*s VolumeMode:*s DataSource:*TypedLocalObjectReference DataSourceRef:*TypedObjectReference
   VolumeAttributesClassName:*s

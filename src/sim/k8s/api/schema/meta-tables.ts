@@ -75,6 +75,7 @@ SelfSubjectReview ...meta.TypeMeta metadata:meta.ObjectMeta status:SelfSubjectRe
 TokenReviewSpec token+:string audiences:[]string
 TokenReviewStatus authenticated:bool user:UserInfo audiences#4:[]string error#3:string
 TokenRequestSpec audiences?:[]string expirationSeconds#4:*int64 boundObjectRef?#3:*BoundObjectReference
+  attestations#5:{}[]string
 TokenRequestStatus token?:string expirationTimestamp?:Time
 SelfSubjectReviewStatus userInfo:UserInfo
 UserInfo username:string uid:string groups:[]string extra:{}[]string

@@ -19,6 +19,8 @@ DeviceTaintEffect NoExecute|NoSchedule|None
 DeviceTolerationOperator Equal|Exists
 FailurePolicyType Fail|Ignore
 FieldValueErrorReason FieldValueDuplicate|FieldValueForbidden|FieldValueInvalid|FieldValueRequired
+GRPCProbeMode Plaintext|TLS
+HTTPProtocol HTTP1|HTTP2
 HostPathType |BlockDevice|CharDevice|Directory|DirectoryOrCreate|File|FileOrCreate|Socket
 IPFamily |IPv4|IPv6
 IPFamilyPolicy PreferDualStack|RequireDualStack|SingleStack
@@ -62,7 +64,9 @@ ServiceInternalTrafficPolicy Cluster|Local
 ServiceType ClusterIP|ExternalName|LoadBalancer|NodePort
 SideEffectClass None|NoneOnDryRun|Some|Unknown
 Signal SIGABRT|SIGALRM|SIGBUS|SIGCHLD|SIGCLD|SIGCONT|SIGFPE|SIGHUP|SIGILL|SIGINT|SIGIO|SIGIOT|SIGKILL|SIGPIPE|SIGPOLL|SIGPROF|SIGPWR|SIGQUIT|SIGRTMAX|SIGRTMAX-1|SIGRTMAX-10|SIGRTMAX-11|SIGRTMAX-12|SIGRTMAX-13|SIGRTMAX-14|SIGRTMAX-2|SIGRTMAX-3|SIGRTMAX-4|SIGRTMAX-5|SIGRTMAX-6|SIGRTMAX-7|SIGRTMAX-8|SIGRTMAX-9|SIGRTMIN|SIGRTMIN+1|SIGRTMIN+10|SIGRTMIN+11|SIGRTMIN+12|SIGRTMIN+13|SIGRTMIN+14|SIGRTMIN+15|SIGRTMIN+2|SIGRTMIN+3|SIGRTMIN+4|SIGRTMIN+5|SIGRTMIN+6|SIGRTMIN+7|SIGRTMIN+8|SIGRTMIN+9|SIGSEGV|SIGSTKFLT|SIGSTOP|SIGSYS|SIGTERM|SIGTRAP|SIGTSTP|SIGTTIN|SIGTTOU|SIGURG|SIGUSR1|SIGUSR2|SIGVTALRM|SIGWINCH|SIGXCPU|SIGXFSZ
-StatefulSetUpdateStrategyType OnDelete|RollingUpdate
+SkipNodeOperation *|NodePrepareResources|NodeUnprepareResources
+StatefulSetUpdateStrategyType OnDelete|Recreate|RollingUpdate
+StorageHealthStatusType StorageDegraded|StorageUnreachable
 SupplementalGroupsPolicy Merge|Strict
 TaintEffect NoExecute|NoSchedule|PreferNoSchedule
 TerminationMessagePolicy FallbackToLogsOnError|File
@@ -72,4 +76,5 @@ UnhealthyPodEvictionPolicyType AlwaysAllow|IfHealthyBudget
 UnsatisfiableConstraintAction DoNotSchedule|ScheduleAnyway
 ValidationAction Audit|Deny|Warn
 VolumeBindingMode Immediate|WaitForFirstConsumer
+VolumeHealthStatusType DataLoss|Degraded|Inaccessible
 `;

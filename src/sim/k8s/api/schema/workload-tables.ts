@@ -3,11 +3,11 @@
  * @source staging/src/k8s.io/api, json tags and markers
  */
 export const appsTable = `
-Deployment ...meta.TypeMeta metadata:meta.ObjectMeta spec:DeploymentSpec status:DeploymentStatus
-ReplicaSet ...meta.TypeMeta metadata:meta.ObjectMeta spec:ReplicaSetSpec status:ReplicaSetStatus
-StatefulSet ...meta.TypeMeta metadata:meta.ObjectMeta spec:StatefulSetSpec status:StatefulSetStatus
-DaemonSet ...meta.TypeMeta metadata:meta.ObjectMeta spec:DaemonSetSpec status:DaemonSetStatus
-ControllerRevision ...meta.TypeMeta metadata:meta.ObjectMeta data:RawExtension revision!:int64
+Deployment ...meta.TypeMeta metadata:meta.ObjectMeta spec+:DeploymentSpec status:DeploymentStatus
+ReplicaSet ...meta.TypeMeta metadata:meta.ObjectMeta spec+:ReplicaSetSpec status:ReplicaSetStatus
+StatefulSet ...meta.TypeMeta metadata:meta.ObjectMeta spec+:StatefulSetSpec status:StatefulSetStatus
+DaemonSet ...meta.TypeMeta metadata:meta.ObjectMeta spec+:DaemonSetSpec status:DaemonSetStatus
+ControllerRevision ...meta.TypeMeta metadata:meta.ObjectMeta data!:RawExtension revision?:int64
 DeploymentStatus observedGeneration:int64 replicas:int32 updatedReplicas:int32 readyReplicas#7:int32
   availableReplicas#4:int32 unavailableReplicas:int32 terminatingReplicas#9:*int32
   conditions#6:[]DeploymentCondition~type@type collisionCount#8:*int32
@@ -30,22 +30,22 @@ DaemonSetSpec selector!:*meta.LabelSelector template!:core.PodTemplateSpec updat
 DaemonSetStatus currentNumberScheduled!:int32 numberMisscheduled!:int32 desiredNumberScheduled!:int32
   numberReady!:int32 observedGeneration:int64 updatedNumberScheduled:int32 numberAvailable:int32
   numberUnavailable:int32 collisionCount:*int32 conditions:[]DaemonSetCondition~type@type
-DeploymentCondition type!:DeploymentConditionType status!:core.ConditionStatus lastUpdateTime#6:Time
+DeploymentCondition type?:DeploymentConditionType status?:core.ConditionStatus lastUpdateTime#6:Time
   lastTransitionTime:Time reason#4:string message:string
 DeploymentStrategy type:DeploymentStrategyType rollingUpdate:*RollingUpdateDeployment
-ReplicaSetCondition type!:ReplicaSetConditionType status!:core.ConditionStatus lastTransitionTime:Time reason:string
+ReplicaSetCondition type?:ReplicaSetConditionType status?:core.ConditionStatus lastTransitionTime:Time reason:string
   message:string
 StatefulSetOrdinals start?:int32
 StatefulSetPersistentVolumeClaimRetentionPolicy whenDeleted:PersistentVolumeClaimRetentionPolicyType
   whenScaled:PersistentVolumeClaimRetentionPolicyType
 StatefulSetUpdateStrategy type:StatefulSetUpdateStrategyType rollingUpdate:*RollingUpdateStatefulSetStrategy
-StatefulSetCondition type!:StatefulSetConditionType status!:core.ConditionStatus lastTransitionTime:Time
+StatefulSetCondition type?:StatefulSetConditionType status?:core.ConditionStatus lastTransitionTime:Time
   reason:string message:string
 DaemonSetUpdateStrategy type:DaemonSetUpdateStrategyType rollingUpdate:*RollingUpdateDaemonSet
-DaemonSetCondition type!:DaemonSetConditionType status!:core.ConditionStatus lastTransitionTime:Time reason:string
+DaemonSetCondition type?:DaemonSetConditionType status?:core.ConditionStatus lastTransitionTime:Time reason:string
   message:string
 RollingUpdateDeployment maxUnavailable:*IntOrString maxSurge:*IntOrString
-RollingUpdateStatefulSetStrategy partition:*int32 maxUnavailable%:*IntOrString
+RollingUpdateStatefulSetStrategy partition:*int32 maxUnavailable:*IntOrString
 RollingUpdateDaemonSet maxUnavailable:*IntOrString maxSurge:*IntOrString
 `;
 
@@ -56,7 +56,7 @@ JobSpec parallelism:*int32 completions:*int32 activeDeadlineSeconds:*int64 podFa
   successPolicy#16:*SuccessPolicy backoffLimit#7:*int32 backoffLimitPerIndex#12:*int32 maxFailedIndexes:*int32
   selector#4:*meta.LabelSelector manualSelector:*bool template!:core.PodTemplateSpec
   ttlSecondsAfterFinished#8:*int32 completionMode:*CompletionMode suspend:*bool
-  podReplacementPolicy#14:*PodReplacementPolicy managedBy:*string
+  podReplacementPolicy#14:*PodReplacementPolicy managedBy:*string scheduling%#17:*JobSchedulingConfiguration
 JobStatus conditions:[]JobCondition~type startTime:*Time completionTime:*Time active:int32 succeeded:int32
   failed:int32 terminating#11:*int32 completedIndexes#7:string failedIndexes#10:*string
   uncountedTerminatedPods#8:*UncountedTerminatedPods ready:*int32
@@ -69,12 +69,29 @@ UncountedTerminatedPods succeeded:[]string@set failed:[]string@set
 JobCondition type!:JobConditionType status!:core.ConditionStatus lastProbeTime:Time lastTransitionTime:Time
   reason:string message:string
 JobTemplateSpec metadata:meta.ObjectMeta spec:JobSpec
+JobSchedulingConfiguration schedulingPolicy:*podgroup.WorkloadPodGroupSchedulingPolicy
+  schedulingConstraints:*podgroup.WorkloadPodGroupSchedulingConstraints
+  disruptionMode:*podgroup.WorkloadPodGroupDisruptionMode
+  resourceClaims:[]podgroup.WorkloadPodGroupResourceClaim~name@name
 PodFailurePolicyRule action!:PodFailurePolicyAction onExitCodes:*PodFailurePolicyOnExitCodesRequirement
   onPodConditions:[]PodFailurePolicyOnPodConditionsPattern
 SuccessPolicyRule succeededIndexes:*string succeededCount:*int32
 PodFailurePolicyOnPodConditionsPattern type!:core.PodConditionType status?:core.ConditionStatus
 PodFailurePolicyOnExitCodesRequirement containerName:*string operator!:PodFailurePolicyOnExitCodesOperator
   values!:[]int32@set
+`;
+
+/** The types of scheduling.k8s.io/v1alpha3 that a Job refers to. */
+export const podGroupTable = `
+WorkloadPodGroupSchedulingPolicy basic:*WorkloadPodGroupBasicSchedulingPolicy gang:*WorkloadPodGroupGangSchedulingPolicy
+WorkloadPodGroupBasicSchedulingPolicy
+WorkloadPodGroupGangSchedulingPolicy minCount:*int32
+WorkloadPodGroupSchedulingConstraints topology:[]TopologyConstraint
+TopologyConstraint key!:string
+WorkloadPodGroupDisruptionMode single:*WorkloadPodGroupSingleDisruptionMode all:*WorkloadPodGroupAllDisruptionMode
+WorkloadPodGroupSingleDisruptionMode
+WorkloadPodGroupAllDisruptionMode
+WorkloadPodGroupResourceClaim name!:string resourceClaimName:*string resourceClaimTemplateName:*string
 `;
 
 export const autoscalingTable = `
@@ -89,7 +106,7 @@ MetricSpec type!:MetricSourceType object:*ObjectMetricSource pods:*PodsMetricSou
 CrossVersionObjectReference kind!:string name!:string apiVersion:string
 HorizontalPodAutoscalerBehavior scaleUp:*HPAScalingRules scaleDown:*HPAScalingRules
 HorizontalPodAutoscalerCondition type!:HorizontalPodAutoscalerConditionType status!:core.ConditionStatus
-  lastTransitionTime:Time reason:string message:string
+  lastTransitionTime:Time reason:string message:string observedGeneration:*int64
 MetricStatus type!:MetricSourceType object:*ObjectMetricStatus pods:*PodsMetricStatus resource:*ResourceMetricStatus
   containerResource#7:*ContainerResourceMetricStatus external#5:*ExternalMetricStatus
 ContainerResourceMetricSource name!:core.ResourceName target!:MetricTarget container!:string

@@ -370,8 +370,6 @@ export function validateBinding({ spec = {} }: AdmissionPolicyBinding, validatin
       'must not contain both Deny and Warn (repeating the same validation failure information in the API response and headers serves no purpose)';
     errors.push(invalid('spec.validationActions', validationActions, detail));
   }
-  if (validationActions.length === 0)
-    errors.push(required('spec.validationActions', 'at least one validation action is required'));
   return errors;
 }
 

@@ -5,7 +5,7 @@
 
 import { record } from '../../../lib/fields.ts';
 import { type FieldError, forbiddenField, invalid, notSupported, required } from '../field-error.ts';
-import { pushComplaints } from '../metadata.ts';
+import { pushComplaints, validateNonNegative } from '../metadata.ts';
 import { isDnsLabel, isPathSegmentName } from '../names.ts';
 import { mustParseQuantity } from '../quantity.ts';
 import type { HorizontalPodAutoscaler, MetricSpec, MetricTarget, ScalingRules } from '../types.ts';
@@ -29,11 +29,6 @@ const MAX_PERIOD_SECONDS = 1800;
 export function validateAutoscaler({ spec }: HorizontalPodAutoscaler): readonly FieldError[] {
   const errors: FieldError[] = [];
   const { minReplicas, maxReplicas = 0, scaleTargetRef } = spec;
-  if (minReplicas !== undefined && minReplicas < 1) {
-    errors.push(invalid('spec.minReplicas', minReplicas, 'must be greater than or equal to 1'));
-  }
-  if (maxReplicas === 0) errors.push(required('spec.maxReplicas', 'must be set and greater than 0'));
-  else if (maxReplicas < 0) errors.push(invalid('spec.maxReplicas', maxReplicas, 'must be greater than or equal to 1'));
   if (minReplicas !== undefined && maxReplicas < minReplicas) {
     errors.push(invalid('spec.maxReplicas', maxReplicas, 'must be greater than or equal to `minReplicas`'));
   }
@@ -52,6 +47,16 @@ export function validateAutoscaler({ spec }: HorizontalPodAutoscaler): readonly 
   }
   validateRules(errors, spec.behavior?.scaleUp, 'spec.behavior.scaleUp');
   validateRules(errors, spec.behavior?.scaleDown, 'spec.behavior.scaleDown');
+  return errors;
+}
+
+export function validateAutoscalerStatus({ status }: HorizontalPodAutoscaler): readonly FieldError[] {
+  const errors: FieldError[] = [];
+  status?.conditions?.forEach(({ observedGeneration }, i) => {
+    validateNonNegative(errors, observedGeneration, `status.conditions[${i}].observedGeneration`);
+  });
+  validateNonNegative(errors, status?.currentReplicas, 'status.currentReplicas');
+  validateNonNegative(errors, status?.desiredReplicas, 'status.desiredReplicas');
   return errors;
 }
 

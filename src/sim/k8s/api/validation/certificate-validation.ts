@@ -138,8 +138,6 @@ function validateConditions(errors: FieldError[], conditions: readonly Condition
     if (!type) errors.push(required(`${field}.type`));
     if (!status) errors.push(required(`${field}.status`));
     else if (!allowed.includes(status)) errors.push(notSupported(`${field}.status`, status, allowed));
-    if (DECISIONS.includes(type) && seen.some((other) => other !== type && DECISIONS.includes(other)))
-      errors.push(invalid(CONDITIONS, type, 'Approved and Denied conditions are mutually exclusive'));
     if (seen.includes(type)) errors.push(duplicate(`${field}.type`, type));
     seen.push(type);
   }

@@ -5,7 +5,7 @@
 
 import { integer } from '../../../lib/fields.ts';
 import type { FieldError } from '../field-error.ts';
-import { duplicate, forbiddenField, invalid, notSupported, required, tooMany } from '../field-error.ts';
+import { duplicate, forbiddenField, invalid, required, tooMany, validateChoice } from '../field-error.ts';
 import { pushComplaints, validateAnnotations, validateLabels } from '../metadata.ts';
 import { isConditionReason, isDnsSubdomain, isHttpPath, isPathSegmentName, isQualifiedName } from '../names.ts';
 import type { ObjectMeta } from '../types.ts';
@@ -64,12 +64,12 @@ export function validateStandardConditions(
 ): void {
   const all = itemsIn(conditions);
   const types = all.map(({ type }) => textIn(type));
-  validateUnique(errors, types, (i) => `${field}[${i}].type`);
+  validateUnique(errors, types, (i) => `${field}[${i}]`);
   all.forEach(({ type, status, observedGeneration, lastTransitionTime, reason }, i) => {
     const at = `${field}[${i}]`;
-    pushComplaints(errors, `${at}.type`, textIn(type), isQualifiedName(textIn(type)));
-    if (!CONDITION_STATUSES.includes(textIn(status)))
-      errors.push(notSupported(`${at}.status`, textIn(status), CONDITION_STATUSES));
+    if (type) pushComplaints(errors, `${at}.type`, type, isQualifiedName(textIn(type)));
+    else errors.push(required(`${at}.type`, 'is required'));
+    validateChoice(errors, status, CONDITION_STATUSES, `${at}.status`);
     if (integer(observedGeneration) < 0)
       errors.push(invalid(`${at}.observedGeneration`, observedGeneration, 'must be greater than or equal to zero'));
     if (!lastTransitionTime) errors.push(required(`${at}.lastTransitionTime`));

@@ -28,25 +28,17 @@ export function internalTemplate(template: PodTemplateSpec): Fields {
   return { ...inGoOrder('meta.ObjectMeta', template.metadata), Spec: internalPodSpec(template.spec) };
 }
 
-/** A pod spec in internal form, where the host namespace fields are part of the security context. */
+/** A pod spec in internal form. */
 export function internalPodSpec(spec: PodSpec): Fields {
-  const { hostNetwork, hostPID, hostIPC, shareProcessNamespace, hostUsers, securityContext } = spec;
-  const context = securityContext && {
-    ...securityContext,
-    hostNetwork,
-    hostPID,
-    hostIPC,
-    shareProcessNamespace,
-    hostUsers,
-  };
-  return internalStruct('PodSpec', { ...spec, securityContext: context });
+  return internalStruct('PodSpec', spec);
 }
 
 /** The value in the form of an internal type, as plain data. */
 export function internalStruct(typeName: string, value: Fields): Fields {
   // Go embeds the metadata.
-  const form: Record<string, unknown> =
-    typeName === 'PersistentVolumeClaimTemplate' ? { ...inGoOrder('meta.ObjectMeta', value['metadata']) } : {};
+  const form: Record<string, unknown> = /^PersistentVolumeClaim(Template)?$/.test(typeName)
+    ? { ...inGoOrder('meta.ObjectMeta', value['metadata']) }
+    : {};
   // A field that the table repeats keeps its place and takes the later type.
   for (const { goName, jsonName, type } of fieldsOf(typeName)) form[goName] = internalValue(type, value[jsonName]);
   return form;
@@ -92,10 +84,12 @@ export function internalDiff(old: Fields, value: Fields): string {
 }
 
 /** The fields of a type that keeps its JSON names, in Go's order. */
-function inGoOrder(typeName: string, value: unknown): Fields {
+export function inGoOrder(typeName: string, value: unknown): Fields {
   const ordered = mustTypeSchema(typeName).fields.map(({ name, type }) => {
-    const [given, itemType] = [record(value)[name], objectTypeOf(type)];
-    return [name, itemType && Array.isArray(given) ? given.map((item: unknown) => inGoOrder(itemType, item)) : given];
+    const [given, inner] = [record(value)[name], objectTypeOf(type)];
+    if (inner === undefined || type.kind === 'map') return [name, given];
+    if (Array.isArray(given)) return [name, given.map((item: unknown) => inGoOrder(inner, item))];
+    return [name, isRecord(given) ? inGoOrder(inner, given) : given];
   });
   return Object.fromEntries(ordered);
 }

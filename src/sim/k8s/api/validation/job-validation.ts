@@ -30,24 +30,28 @@ import { unselectedLabels } from './workload-validation.ts';
 
 type JobSpec = Job['spec'];
 
-/** @param old  the stored Job, for an update */
-export function validateJob(job: Job, old?: Job): readonly FieldError[] {
+export function validateJob(job: Job): readonly FieldError[] {
   const errors: FieldError[] = [];
-  const { spec } = job;
-  if (spec.manualSelector !== true && spec.selector !== undefined) validateGeneratedSelector(errors, job, old);
+  if (job.spec.manualSelector !== true && job.spec.selector !== undefined) validateGeneratedSelector(errors, job);
+  validateSelectingSpec(errors, job.spec);
+  validateHostnames(errors, job);
+  return errors;
+}
+
+function validateSelectingSpec(errors: FieldError[], spec: JobSpec): void {
   validateJobSpec(errors, spec, 'spec');
   if (spec.selector === undefined) errors.push(required('spec.selector'));
   else validateLabelSelector(errors, spec.selector, 'spec.selector');
   const labels = spec.template.metadata?.labels;
   if (rejects(spec.selector, labels)) errors.push(unselectedLabels(labels));
-  if (spec.completionMode === 'Indexed' && (spec.completions ?? 0) > 0) {
-    const hostname = `${job.metadata.name}-${(spec.completions ?? 0) - 1}`;
-    if (isDnsLabel(hostname).length > 0) {
-      const detail = `will not able to create pod with invalid DNS label: ${hostname}`;
-      errors.push(invalid('metadata.name', job.metadata.name, detail));
-    }
-  }
-  return errors;
+}
+
+/** The pods of an indexed Job have its name and their index as their host name. */
+function validateHostnames(errors: FieldError[], { metadata: { name }, spec }: Job): void {
+  const { completionMode, completions = 0 } = spec;
+  const hostname = `${name}-${completions - 1}`;
+  if (completionMode === 'Indexed' && completions > 0 && isDnsLabel(hostname).length > 0)
+    errors.push(invalid('metadata.name', name, `will not able to create pod with invalid DNS label: ${hostname}`));
 }
 
 /** False for an invalid selector, which has its own errors. */
@@ -58,12 +62,10 @@ function rejects(selector: LabelSelector | undefined, labels: StringMap | undefi
 }
 
 /** The generated selector and labels must have the server's values. */
-function validateGeneratedSelector(errors: FieldError[], { metadata, spec }: Job, old: Job | undefined): void {
+function validateGeneratedSelector(errors: FieldError[], { metadata, spec }: Job): void {
   const labels = spec.template.metadata?.labels ?? {};
   const expected: Record<string, string> = {};
-  const hasPrefix =
-    old === undefined || old.spec.template.metadata?.labels?.['batch.kubernetes.io/job-name'] !== undefined;
-  for (const prefix of hasPrefix ? ['', 'batch.kubernetes.io/'] : ['']) {
+  for (const prefix of ['', 'batch.kubernetes.io/']) {
     expected[`${prefix}controller-uid`] = metadata.uid ?? '';
     expected[`${prefix}job-name`] = metadata.name;
   }
@@ -187,8 +189,9 @@ const IMMUTABLE_FIELDS: readonly (readonly [name: string, typeName?: string])[] 
 
 /** Validates an update. The template may only change while the Job is suspended, and only its scheduling and resource fields. */
 export function validateJobUpdate(job: Job, old: Job): readonly FieldError[] {
-  const errors = [...validateJob(job, old)];
+  const errors: FieldError[] = [];
   const { spec } = job;
+  validateSelectingSpec(errors, spec);
   const { completions } = spec;
   if (spec.completionMode !== 'Indexed')
     validateImmutable(errors, completions, old.spec.completions, 'spec.completions');
@@ -204,6 +207,7 @@ export function validateJobUpdate(job: Job, old: Job): readonly FieldError[] {
     if (typeName === undefined) validateImmutable(errors, spec[name], old.spec[name], `spec.${name}`);
     else validateSameObject(errors, typeName, spec[name], old.spec[name], `spec.${name}`);
   }
+  validateHostnames(errors, job);
   return errors;
 }
 

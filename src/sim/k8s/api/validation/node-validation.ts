@@ -57,8 +57,8 @@ export function validateNodeUpdate(node: Node, old: Node): readonly FieldError[]
     errors.push(forbiddenField('spec.podCIDRs', detail));
   }
   if (old.spec?.providerID && old.spec.providerID !== node.spec?.providerID) {
-    const detail = 'node updates may not change providerID except from "" to valid';
-    errors.push(forbiddenField('spec.providerID', detail));
+    const change = node.spec?.providerID ? 'modified' : 'cleared';
+    errors.push(invalid('spec.providerID', null, `field cannot be ${change} once set`));
   }
   if (node.spec?.externalID !== old.spec?.externalID)
     errors.push(forbiddenField('spec.externalID', 'may not be updated'));

@@ -6,7 +6,7 @@
 import { mapSame, withFields } from '../../../lib/map-same.ts';
 import { semanticEqual } from '../equal.ts';
 import { type FieldError, invalid, notSupported, required } from '../field-error.ts';
-import { pushComplaints, validateLabelSelector } from '../metadata.ts';
+import { FIELD_IMMUTABLE, pushComplaints, validateLabelSelector } from '../metadata.ts';
 import { isDnsSubdomain, isPathSegmentName } from '../names.ts';
 import type { PolicyRule, RbacSubject, RoleBindingObject, RoleObject } from '../types.ts';
 
@@ -49,7 +49,6 @@ export function validateClusterRole(role: RoleObject): readonly FieldError[] {
 }
 
 function validateRule(errors: FieldError[], rule: PolicyRule, namespaced: boolean, field: string): void {
-  if ((rule.verbs?.length ?? 0) === 0) errors.push(required(`${field}.verbs`, 'verbs must contain at least one value'));
   const urls = rule.nonResourceURLs ?? [];
   if (urls.length > 0) {
     if (namespaced) {
@@ -89,8 +88,7 @@ export function validateBinding(binding: RoleBindingObject, namespaced: boolean)
   if (apiGroup !== RBAC_GROUP) errors.push(notSupported('roleRef.apiGroup', apiGroup ?? '', [RBAC_GROUP]));
   const kinds = namespaced ? ['Role', 'ClusterRole'] : ['ClusterRole'];
   if (!kinds.includes(kind)) errors.push(notSupported('roleRef.kind', kind, kinds));
-  if (name === '') errors.push(required('roleRef.name'));
-  else pushComplaints(errors, 'roleRef.name', name, isPathSegmentName(name));
+  pushComplaints(errors, 'roleRef.name', name, isPathSegmentName(name));
   binding.subjects?.forEach((subject, i) => {
     validateSubject(errors, subject, namespaced, `subjects[${i}]`);
   });
@@ -99,7 +97,6 @@ export function validateBinding(binding: RoleBindingObject, namespaced: boolean)
 
 function validateSubject(errors: FieldError[], subject: RbacSubject, namespaced: boolean, field: string): void {
   const { kind, name, namespace, apiGroup = '' } = subject;
-  if (!name) errors.push(required(`${field}.name`));
   switch (kind) {
     case 'ServiceAccount':
       if (name) pushComplaints(errors, `${field}.name`, name, isDnsSubdomain(name));
@@ -119,7 +116,7 @@ function validateSubject(errors: FieldError[], subject: RbacSubject, namespaced:
 export function validateBindingUpdate(binding: RoleBindingObject, old: RoleBindingObject): readonly FieldError[] {
   if (semanticEqual(binding.roleRef, old.roleRef)) return [];
   const { apiGroup = '', kind, name } = binding.roleRef;
-  return [invalid('roleRef', { APIGroup: apiGroup, Kind: kind, Name: name }, 'cannot change roleRef')];
+  return [invalid('roleRef', { APIGroup: apiGroup, Kind: kind, Name: name }, FIELD_IMMUTABLE)];
 }
 
 /** The USERS, GROUPS and SERVICEACCOUNTS cells. */

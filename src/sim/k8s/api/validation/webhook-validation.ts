@@ -108,3 +108,23 @@ function validateWebhook(errors: FieldError[], webhook: Webhook, field: string):
 function validateOneOf(errors: FieldError[], value: string | undefined, known: readonly string[], field: string): void {
   if (value !== undefined && !known.includes(value)) errors.push(notSupported(field, value, known));
 }
+
+/** The reviews, which never reach a webhook, so that no webhook can lock everybody out. */
+const EXCLUDED =
+  /^((selfsubject|token)reviews\.authentication|((local|self)?subjectaccess|selfsubjectrules)reviews\.authorization)\.k8s\.io$/;
+
+/** @source pkg/apis/admissionregistration/validation/warnings.go */
+export function webhookWarnings({ webhooks = [] }: WebhookConfiguration): readonly string[] {
+  return webhooks.flatMap(({ rules = [] }, i) =>
+    rules.flatMap(({ apiGroups = [], resources = [] }, j) => {
+      if (apiGroups.includes('*') || resources.includes('*')) return [];
+      const named = new Set(apiGroups.flatMap((group) => resources.map((resource) => `${resource}.${group}`)));
+      return [...named]
+        .filter((name) => EXCLUDED.test(name))
+        .map(
+          (name) =>
+            `webhooks[${i}].rules[${j}]: ${name} is excluded from admission webhooks; this rule will have no effect`,
+        );
+    }),
+  );
+}

@@ -5,7 +5,13 @@
 import { semanticEqual } from '../equal.ts';
 import { type FieldError, forbiddenField, invalid, notSupported, required, sortedMap } from '../field-error.ts';
 import { intOrPercentValue, validateIntOrPercent, validatePercentAtMost100 } from '../int-or-percent.ts';
-import { pushComplaints, validateLabelSelector, validateNonNegative } from '../metadata.ts';
+import {
+  FIELD_IMMUTABLE,
+  pushComplaints,
+  validateImmutable,
+  validateLabelSelector,
+  validateNonNegative,
+} from '../metadata.ts';
 import { isDnsLabel } from '../names.ts';
 import { matchesSelector, type Selector, selectorOf, selectorOfMap } from '../selector.ts';
 import type {
@@ -19,6 +25,7 @@ import type {
   StringMap,
 } from '../types.ts';
 import { validateClaimSpec } from './claim-validation.ts';
+import { internalStruct } from './internal-form.ts';
 import { validateTemplate } from './pods/pod-validation.ts';
 
 export function validateDeployment({ spec }: Deployment): readonly FieldError[] {
@@ -80,9 +87,7 @@ export function validateReplicaSet({ spec }: ReplicaSet): readonly FieldError[] 
 
 export function validateReplicationController({ spec }: ReplicationController): readonly FieldError[] {
   const errors: FieldError[] = [];
-  validateNonNegative(errors, spec.minReadySeconds, 'spec.minReadySeconds');
   if (Object.keys(spec.selector ?? {}).length === 0) errors.push(required('spec.selector'));
-  validateNonNegative(errors, spec.replicas, 'spec.replicas');
   if (spec.template === undefined) errors.push(required('spec.template'));
   else validateReplicatedTemplate(errors, spec.template, selectorOfMap(spec.selector), 'ReplicationController');
   return errors;
@@ -191,39 +196,33 @@ function validateStatefulStrategy(
 ): void {
   const { type = '', rollingUpdate } = strategy;
   const field = 'spec.updateStrategy';
+  const { partition = 0, maxUnavailable } = rollingUpdate ?? {};
+  const shown = rollingUpdate ? { Partition: partition, MaxUnavailable: maxUnavailable ?? null } : null;
   if (type === 'OnDelete') {
-    if (rollingUpdate === undefined) return;
-    const shown = { Partition: rollingUpdate.partition ?? 0, MaxUnavailable: null };
-    errors.push(invalid(`${field}.rollingUpdate`, shown, "only allowed for updateStrategy 'RollingUpdate'"));
+    if (shown) errors.push(invalid(`${field}.rollingUpdate`, shown, "only allowed for updateStrategy 'RollingUpdate'"));
   } else if (type === 'RollingUpdate') {
-    validateNonNegative(errors, rollingUpdate?.partition, `${field}.rollingUpdate.partition`);
+    validateNonNegative(errors, partition, `${field}.rollingUpdate.partition`);
+    if (maxUnavailable === undefined) return;
+    const path = `${field}.rollingUpdate.maxUnavailable`;
+    validateIntOrPercent(errors, maxUnavailable, path);
+    if (intOrPercentValue(maxUnavailable) === 0) errors.push(invalid(path, maxUnavailable, 'cannot be 0'));
+    validatePercentAtMost100(errors, maxUnavailable, path);
   } else {
-    const shown = {
-      Type: type,
-      RollingUpdate: rollingUpdate ? { Partition: rollingUpdate.partition ?? 0, MaxUnavailable: null } : null,
-    };
-    errors.push(invalid(field, shown, "must be 'RollingUpdate' or 'OnDelete'"));
+    errors.push(invalid(field, { Type: type, RollingUpdate: shown }, "must be 'RollingUpdate' or 'OnDelete'"));
   }
 }
 
-const STATEFUL_CHANGES =
-  "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden";
-
 export function validateStatefulSetUpdate(set: StatefulSet, old: StatefulSet): readonly FieldError[] {
-  const fixed = {
-    ...set.spec,
-    replicas: old.spec.replicas,
-    template: old.spec.template,
-    updateStrategy: old.spec.updateStrategy,
-    minReadySeconds: old.spec.minReadySeconds,
-    ordinals: old.spec.ordinals,
-    revisionHistoryLimit: old.spec.revisionHistoryLimit,
-    persistentVolumeClaimRetentionPolicy: old.spec.persistentVolumeClaimRetentionPolicy,
-  };
-  return [
-    ...validateStatefulSet(set, false),
-    ...(semanticEqual(fixed, old.spec) ? [] : [forbiddenField('spec', STATEFUL_CHANGES)]),
-  ];
+  const errors = [...validateStatefulSet(set, false)];
+  const { selector, volumeClaimTemplates: claims, serviceName = '', podManagementPolicy } = set.spec;
+  validateImmutable(errors, selector, old.spec.selector, 'spec.selector');
+  if (!semanticEqual(claims, old.spec.volumeClaimTemplates)) {
+    const shown = claims?.map((claim) => internalStruct('PersistentVolumeClaim', claim));
+    errors.push(invalid('spec.volumeClaimTemplates', shown, FIELD_IMMUTABLE));
+  }
+  validateImmutable(errors, serviceName, old.spec.serviceName ?? '', 'spec.serviceName');
+  validateImmutable(errors, podManagementPolicy, old.spec.podManagementPolicy, 'spec.podManagementPolicy');
+  return errors;
 }
 
 export function validateDaemonSet({ spec }: DaemonSet): readonly FieldError[] {

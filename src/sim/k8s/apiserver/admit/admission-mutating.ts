@@ -33,15 +33,13 @@ export const mutatingPlugins: ReadonlyMap<string, MutatingPlugin> = new Map<stri
   ['MutatingAdmissionPolicy', mutatingPolicies],
 ]);
 
-/** Refuses to write objects in a namespace that does not exist, and to create them in one that is terminating. */
+/** Refuses to create objects in a namespace that does not exist or is terminating. */
 function namespaceLifecycle(admission: Admission, object: KubeObject): AdmissionResult {
   const { kind, operation, namespace } = admission;
-  if (!kind.namespaced) return object;
+  if (!kind.namespaced || operation === 'UPDATE') return object;
   const found = cached(admission.server.me, '/registry/namespaces', namespace);
-  const isNew = operation === 'CREATE';
-  if (found === undefined)
-    return { refused: notFound({ group: '', resource: 'namespaces' }, namespace), retries: isNew ? 1 : 0 };
-  return isNew && text(found, 'status', 'phase') === 'Terminating' ? { refused: terminating(admission) } : object;
+  if (found === undefined) return { refused: notFound({ group: '', resource: 'namespaces' }, namespace), retries: 1 };
+  return text(found, 'status', 'phase') === 'Terminating' ? { refused: terminating(admission) } : object;
 }
 
 function terminating(admission: Admission): Status {

@@ -39,6 +39,7 @@ const META = 'io.k8s.apimachinery.pkg.apis.meta.v1';
 const PACKAGES: Readonly<Record<string, string>> = {
   meta: META,
   autoscaling: 'io.k8s.api.autoscaling.v2',
+  podgroup: 'io.k8s.api.scheduling.v1alpha3',
   scale: 'io.k8s.api.autoscaling.v1',
   version: 'io.k8s.apimachinery.pkg.version',
   apiextensions: 'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1',

@@ -107,7 +107,8 @@ function refusal(budget: PodDisruptionBudget): Status | undefined {
     return violation(`The disruption budget ${name} is still being processed by the server.`, 10);
   if (Object.keys(disruptedPods).length > MAX_DISRUPTED_PODS) {
     const detail = 'DisruptedPods map too big - too many evictions not confirmed by PDB controller';
-    return forbidden({ group: 'policy', resource: 'poddisruptionbudget' }, name, detail);
+    const cause = `The disruption budget ${name} does not allow evicting pods currently: too many pending evictions not confirmed by PDB controller`;
+    return withCause(forbidden({ group: 'policy', resource: 'poddisruptionbudget' }, name, detail), cause);
   }
   return disruptionsAllowed > 0 ? undefined : violation(`The disruption budget ${name} ${whyExhausted(budget)}`, 0);
 }
@@ -124,6 +125,9 @@ function whyExhausted({ status }: PodDisruptionBudget): string {
 }
 
 function violation(message: string, retryAfterSeconds: number): Status {
-  const status = tooManyRequests(VIOLATION, retryAfterSeconds);
+  return withCause(tooManyRequests(VIOLATION, retryAfterSeconds), message);
+}
+
+function withCause(status: Status, message: string): Status {
   return { ...status, details: { ...status.details, causes: [{ reason: 'DisruptionBudget', message }] } };
 }

@@ -150,7 +150,7 @@ export function applyTo(
   if (typeof config !== 'object' || config === null || Array.isArray(config)) {
     const what = Array.isArray(config) ? 'array' : config === null ? 'null' : typeof config;
     const text = `error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${what} into Go value of type map[string]interface {}`;
-    return { ok: false, status: badRequest(`error decoding YAML: ${text}`) };
+    return { ok: false, status: badRequest(`error decoding patch: ${text}`) };
   }
   if (config.apiVersion !== kind.apiVersion || config.kind !== kind.kind)
     return { ok: false, status: badRequest(`invalid object type: ${groupVersionKindText(config)}`) };

@@ -11,6 +11,7 @@ import { pushComplaints, validateKubeFinalizers, validateMetadataUpdate } from '
 import { isQualifiedName } from '../../api/names.ts';
 import type { CertificateSigningRequest, KubeObject, Pod } from '../../api/types.ts';
 import { validateSigningStatus } from '../../api/validation/certificate-validation.ts';
+import { withDeclaredErrors } from '../../api/validation/declared/declared-errors.ts';
 import { textsIn } from '../../api/validation/fields.ts';
 import { prepareResize, validateResize } from '../../api/validation/pods/pod-resize.ts';
 import { validateEphemeralUpdate } from '../../api/validation/pods/pod-update.ts';
@@ -38,10 +39,13 @@ const approval: Strategy<CertificateSigningRequest> = {
     ...withConditions(old, status?.conditions, formatTime(nowMs)),
     metadata,
   }),
-  validate: (request, old) => [
-    ...validateSigningStatus(request, old, true),
-    ...validateMetadataUpdate(request.metadata, old.metadata),
-  ],
+  validate(request, old) {
+    const errors = [
+      ...validateSigningStatus(request, old, true),
+      ...validateMetadataUpdate(request.metadata, old.metadata),
+    ];
+    return withDeclaredErrors(errors, 'certificates.CertificateSigningRequest', request, old);
+  },
 };
 
 const ephemeralContainers: Strategy<Pod> = {

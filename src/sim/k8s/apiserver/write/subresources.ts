@@ -17,8 +17,8 @@ import type { Kind } from '../../api/kind.ts';
 import { LEDGER, type Ledger, ledgerWith, managersOf } from '../../api/managed-fields/ledger.ts';
 import { writtenOf } from '../../api/managed-fields/reset-fields.ts';
 import { managersAfterScale, managersOfScale } from '../../api/managed-fields/scale.ts';
-import { validateKubeFinalizers, validateMetadata, validateNonNegative } from '../../api/metadata.ts';
-import { nameIsDnsSubdomain } from '../../api/names.ts';
+import { pushComplaints, validateAnnotations, validateLabels, validateNonNegative } from '../../api/metadata.ts';
+import { isDnsSubdomain } from '../../api/names.ts';
 import {
   badNameParameter,
   badRequest,
@@ -109,14 +109,7 @@ function scale(server: Server, request: ApiRequest, kind: Kind): undefined {
   if (other !== undefined) return refuseAt(request, 'storage', other);
   const replicas = (decoded.object['spec'] as { readonly replicas?: number } | undefined)?.replicas ?? 0;
   // For a custom resource, the validation of the whole object reports this.
-  const errors = [
-    ...validateMetadata(
-      { ...decoded.object.metadata, namespace: old.metadata.namespace },
-      kind.namespaced,
-      nameIsDnsSubdomain,
-    ),
-  ];
-  validateKubeFinalizers(errors, decoded.object.metadata.finalizers, (i) => `metadata.finalizers[${i}]`);
+  const errors: FieldError[] = [];
   validateNonNegative(errors, replicas, 'spec.replicas');
   if (errors.length > 0 && kind.custom === undefined)
     return refuse(request, invalidObject({ group: 'autoscaling', kind: 'Scale' }, attributes.name, errors));
@@ -138,7 +131,7 @@ const SCALE = {
 /** POST of a Binding: assigns the pod to a node; this cannot be changed later. */
 function bind(server: Server, request: ApiRequest, binding: KubeObject): undefined {
   const pods = mustKind(server.me, PODS);
-  const { name = '', annotations } = binding.metadata;
+  const { name = '', labels = {}, annotations } = binding.metadata;
   const { namespace } = request.attributes;
   const target = text(binding, 'target', 'name');
   if (request.attributes.name !== '' && request.attributes.name !== name) {
@@ -148,6 +141,9 @@ function bind(server: Server, request: ApiRequest, binding: KubeObject): undefin
   const kind = text(binding, 'target', 'kind');
   if (kind !== '' && kind !== 'Node') wrong.push(notSupported('target.kind', kind, ['Node', '<empty>']));
   if (target === '') wrong.push(required('target.name'));
+  else if (kind === '' || kind === 'Node') pushComplaints(wrong, 'target.name', target, isDnsSubdomain(target));
+  validateLabels(wrong, labels, 'metadata.labels');
+  validateAnnotations(wrong, annotations ?? {}, 'metadata.annotations');
   if (wrong.length > 0) return refuse(request, unknownError(aggregateText(wrong.map(fieldErrorText))));
   const unusable = badNameParameter(name);
   if (unusable !== undefined) return refuse(request, unusable);

@@ -6,7 +6,7 @@
 import { signingKeyOf } from '../../../lib/certificates/certificate.ts';
 import { formatTime } from '../../../lib/time/time.ts';
 import { signToken, type TokenClaims } from '../../api/certificates/service-account-token.ts';
-import { invalid } from '../../api/field-error.ts';
+import { invalid, sortedMap } from '../../api/field-error.ts';
 import { badNameParameter, badRequest, conflict, invalidObject, isFailure, notFound } from '../../api/status.ts';
 import type { KubeObject, ObjectMeta, Pod, Status } from '../../api/types.ts';
 import { refuseNodeToken } from '../admit/nodes/node-tokens.ts';
@@ -20,6 +20,7 @@ interface TokenRequestSpec {
   readonly audiences?: readonly string[] | null;
   readonly expirationSeconds?: number | null;
   readonly boundObjectRef?: BoundReference | null;
+  readonly attestations?: Readonly<Record<string, readonly string[]>>;
 }
 
 type BoundReference = Readonly<Partial<Record<'kind' | 'apiVersion' | 'name' | 'uid', string>>>;
@@ -40,6 +41,7 @@ export function answerTokenRequest(server: Server, request: ApiRequest, asked: K
   const wrong =
     refuseNodeToken(me, request.attributes, asked) ??
     wrongAccount(name, asked.metadata, account) ??
+    wrongAttestations(spec) ??
     wrongExpiration(wantedSeconds);
   if (wrong !== undefined) return refuse(request, wrong);
   const bound = spec.boundObjectRef;
@@ -107,6 +109,14 @@ function wrongAccount(name: string, asked: ObjectMeta, account: KubeObject | und
   if (!asked.uid || asked.uid === account.metadata.uid) return undefined;
   const detail = `the UID in the token request (${asked.uid}) does not match the UID of the service account (${account.metadata.uid})`;
   return conflict({ group: GROUP, resource: 'TokenRequest' }, name, detail);
+}
+
+/** Attestations belong to tokens for webhooks, whose feature gate is off. */
+function wrongAttestations({ attestations, boundObjectRef }: TokenRequestSpec): Status | undefined {
+  if (attestations === undefined || boundObjectRef?.kind?.endsWith('WebhookConfiguration')) return undefined;
+  const detail = 'attestations may only be specified with a webhook bound object reference';
+  const error = invalid('spec.attestations', sortedMap(attestations), detail);
+  return invalidObject({ group: GROUP, kind: 'TokenRequest' }, '', [error]);
 }
 
 function wrongExpiration(seconds: number): Status | undefined {

@@ -39,7 +39,7 @@ function* patch(session: Session): Task<undefined> {
   const failures = [...errors];
   for (const info of infos) {
     yield* collect(failures, function* () {
-      if (body === undefined) throw client ? badLocalPatch(type, written) : badPatch(type, written);
+      if (body === undefined) throw client ? badLocalPatch(type, written) : badPatch();
       const patched = client ? patchLocally(info, type, body) : yield* send(session, info, type, body, subresource);
       if (!client) yield* recordCause(session, info.resource, info);
       const line = `${typeAndName(patched, info.resource)} ${sameValue(patched, info.object) ? 'patched (no change)' : 'patched'}\n`;
@@ -102,14 +102,13 @@ function parsePatch(written: string): unknown {
   }
 }
 
-function badPatch(kind: PatchKind, written: string): StatusError {
-  const message = `${kind === 'strategic' ? '' : 'error decoding patch: '}${jsonSyntaxError(written, true)?.message}`;
+function badPatch(): StatusError {
   return new StatusError({
     kind: 'Status',
     apiVersion: 'v1',
     status: 'Failure',
     reason: 'BadRequest',
-    message,
+    message: 'invalid JSON patch',
     code: 400,
   });
 }

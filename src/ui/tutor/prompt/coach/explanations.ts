@@ -29,7 +29,7 @@ const errors: Patterns<'errors'> = [
   ['missingFile', /the path ".*" does not exist|: No such file or directory$/m],
   ['otherNamespace', /from the provided object .* does not match the namespace/],
   ['podImmutable', /pod updates may not change fields/],
-  ['immutable', /is immutable|updates to statefulset spec/],
+  ['immutable', /is immutable/],
   ['invalidName', /RFC 1123|DNS-1035/],
   ['selectorMismatch', /`selector` does not match template/],
   ['required', /is invalid:[^$]{0,200}Required value/],

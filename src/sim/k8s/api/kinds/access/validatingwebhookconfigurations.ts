@@ -2,7 +2,12 @@ import { withFields } from '../../../../lib/map-same.ts';
 import { semanticEqual } from '../../equal.ts';
 import { defineKind } from '../../kind.ts';
 import { age, columns } from '../../table.ts';
-import { defaultWebhooks, validateWebhooks, type WebhookConfiguration } from '../../validation/webhook-validation.ts';
+import {
+  defaultWebhooks,
+  validateWebhooks,
+  type WebhookConfiguration,
+  webhookWarnings,
+} from '../../validation/webhook-validation.ts';
 
 /** @source pkg/registry/admissionregistration/validatingwebhookconfiguration/strategy.go */
 export const validatingwebhookconfigurations = defineKind<WebhookConfiguration>({
@@ -16,6 +21,7 @@ export const validatingwebhookconfigurations = defineKind<WebhookConfiguration>(
   defaults: (configuration) => withFields(configuration, { webhooks: defaultWebhooks(configuration.webhooks, false) }),
   raisesGeneration: (configuration, old) => !semanticEqual(configuration.webhooks, old.webhooks),
   validate: validateWebhooks,
+  warnings: webhookWarnings,
   columns: columns('Name,#Webhooks,Age'),
   row: (configuration, nowMs) => [
     configuration.metadata.name,

@@ -1,5 +1,5 @@
 import { withFields } from '../../../../lib/map-same.ts';
-import { type FieldError, invalid } from '../../field-error.ts';
+import type { FieldError } from '../../field-error.ts';
 import { defineKind, specChanged, withOldMetadata } from '../../kind.ts';
 import { immutableFields } from '../../metadata.ts';
 import { age, columns } from '../../table.ts';
@@ -17,7 +17,6 @@ import {
 import { validateSelectors } from '../../validation/devices/device-selector.ts';
 import { type ResourceSlice, validateSlice } from '../../validation/devices/device-slice.ts';
 import { immutableSpec } from '../../validation/internal-form.ts';
-import { isExtendedResource } from '../../validation/pods/resource-validation.ts';
 
 const group = 'resource.k8s.io';
 
@@ -32,9 +31,6 @@ export const deviceclasses = defineKind<DeviceClass>({
   validate: ({ spec }) => [
     ...validateSelectors(spec?.selectors, 'spec.selectors'),
     ...validateConfigurations(spec?.config, 'spec.config'),
-    ...(spec?.extendedResourceName === undefined || isExtendedResource(spec.extendedResourceName)
-      ? []
-      : [invalid('spec.extendedResourceName', spec.extendedResourceName, 'must be a valid extended resource name')]),
   ],
   columns: columns('Name,Age'),
   row: (deviceClass, nowMs) => [deviceClass.metadata.name, age(deviceClass, nowMs)],
@@ -54,7 +50,6 @@ export const resourceclaims = defineKind<ResourceClaim>({
       claim.spec === undefined ? claim : withFields(claim, { spec: defaultDeviceRequests(claim.spec) }),
     ),
   validate: ({ spec }) => validateDeviceClaim(spec, 'spec'),
-  validateUpdate: immutableSpec('resource.ResourceClaimSpec'),
   revalidateOnUpdate: false,
   prepareStatusUpdate: withOldMetadata,
   validateStatusUpdate: validateDeviceClaimStatus,
@@ -102,8 +97,12 @@ export const resourceslices = defineKind<ResourceSlice>({
     slice.spec?.pool?.name ?? '',
     age(slice, nowMs),
   ],
-  fieldLabels: ['spec.nodeName', 'spec.driver'],
-  selectableFields: ({ spec }) => ({ 'spec.nodeName': spec?.nodeName ?? '', 'spec.driver': spec?.driver ?? '' }),
+  fieldLabels: ['spec.nodeName', 'spec.driver', 'spec.pool.name'],
+  selectableFields: ({ spec }) => ({
+    'spec.nodeName': spec?.nodeName ?? '',
+    'spec.driver': spec?.driver ?? '',
+    'spec.pool.name': spec?.pool?.name ?? '',
+  }),
 });
 
 /** `pending`, `allocated,reserved`, `deleted,allocated` */

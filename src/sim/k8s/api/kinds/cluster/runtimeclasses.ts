@@ -1,7 +1,7 @@
 import { semanticEqual } from '../../equal.ts';
-import { duplicate, type FieldError, required } from '../../field-error.ts';
+import { duplicate, type FieldError } from '../../field-error.ts';
 import { defineKind } from '../../kind.ts';
-import { immutableFields, pushComplaints, validateLabels } from '../../metadata.ts';
+import { pushComplaints, validateLabels } from '../../metadata.ts';
 import { isDnsLabel } from '../../names.ts';
 import { age, columns } from '../../table.ts';
 import type { KubeObject, ResourceList, StringMap, Toleration } from '../../types.ts';
@@ -27,8 +27,7 @@ export const runtimeclasses = defineKind<RuntimeClass>({
   validate(runtimeClass) {
     const errors: FieldError[] = [];
     const { handler = '' } = runtimeClass;
-    if (handler === '') errors.push(required('handler'));
-    else pushComplaints(errors, 'handler', handler, isDnsLabel(handler));
+    if (handler !== '') pushComplaints(errors, 'handler', handler, isDnsLabel(handler));
     const { overhead, scheduling } = runtimeClass;
     if (overhead?.podFixed !== undefined) {
       validateContainerResources(errors, { limits: overhead.podFixed }, 'overhead');
@@ -45,7 +44,6 @@ export const runtimeclasses = defineKind<RuntimeClass>({
     });
     return errors;
   },
-  validateUpdate: immutableFields('handler'),
   columns: columns('Name,Handler,Age'),
   row: (runtimeClass, nowMs) => [runtimeClass.metadata.name, runtimeClass.handler ?? '', age(runtimeClass, nowMs)],
 });

@@ -1,7 +1,6 @@
 import { mapSame, withFields } from '../../../../lib/map-same.ts';
 import { semanticEqual } from '../../equal.ts';
 import { defineKind } from '../../kind.ts';
-import { immutableFields } from '../../metadata.ts';
 import { age, columns, listWithMore } from '../../table.ts';
 import type { EndpointSlice } from '../../types.ts';
 import { validateEndpointSlice } from '../../validation/network/endpoint-validation.ts';
@@ -28,7 +27,6 @@ export const endpointslices = defineKind<EndpointSlice>({
     !semanticEqual(slice.ports, old.ports) ||
     !semanticEqual(slice.metadata.labels, old.metadata.labels),
   validate: validateEndpointSlice,
-  validateUpdate: immutableFields('addressType'),
   warnings: ({ addressType }, old) =>
     addressType === 'FQDN' && old === undefined ? ['spec.addressType: FQDN endpoints are deprecated'] : [],
   columns: columns('Name,AddressType,Ports,Endpoints,Age'),

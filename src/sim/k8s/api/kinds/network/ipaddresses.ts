@@ -5,7 +5,6 @@ import { pushComplaints } from '../../metadata.ts';
 import { isDnsSubdomain, isPathSegmentName } from '../../names.ts';
 import { columns } from '../../table.ts';
 import type { KubeObject } from '../../types.ts';
-import { validateSameObject } from '../../validation/internal-form.ts';
 import { IP_WRONG } from '../../validation/network/address-validation.ts';
 
 export interface IPAddress extends KubeObject {
@@ -32,7 +31,7 @@ export const ipaddresses = defineKind<IPAddress>({
   validate(address) {
     const errors: FieldError[] = [];
     const parent = address.spec?.parentRef;
-    if (parent === undefined) return [required('spec.parentRef')];
+    if (parent === undefined) return errors;
     const { group = '', resource = '', namespace = '', name = '' } = parent;
     if (group !== '') pushComplaints(errors, 'spec.parentRef.group', group, isDnsSubdomain(group));
     if (resource === '') errors.push(required('spec.parentRef.resource'));
@@ -42,11 +41,6 @@ export const ipaddresses = defineKind<IPAddress>({
     if (namespace !== '') {
       pushComplaints(errors, 'spec.parentRef.namespace', namespace, isPathSegmentName(namespace));
     }
-    return errors;
-  },
-  validateUpdate({ spec }, old) {
-    const errors: FieldError[] = [];
-    validateSameObject(errors, 'networking.ParentReference', spec?.parentRef, old.spec?.parentRef, 'spec.parentRef');
     return errors;
   },
   columns: columns('Name,ParentRef'),

@@ -1,6 +1,6 @@
 import { semanticEqual } from '../../equal.ts';
 import { duplicate, type FieldError, invalid, required } from '../../field-error.ts';
-import { defineKind } from '../../kind.ts';
+import { defineKind, withOldMetadata } from '../../kind.ts';
 import { FIELD_IMMUTABLE, pushComplaints, validateNonNegative } from '../../metadata.ts';
 import { isQualifiedName } from '../../names.ts';
 import { age, columns } from '../../table.ts';
@@ -24,7 +24,10 @@ export const csinodes = defineKind<CSINode>({
   kind: 'CSINode',
   plural: 'csinodes',
   namespaced: false,
+  subresources: ['status'],
   schema: 'storage.CSINode',
+  initialStatus: {},
+  prepareStatusUpdate: withOldMetadata,
   unconditionalUpdate: false,
   validate({ spec }) {
     const errors: FieldError[] = [];

@@ -2,7 +2,7 @@ import { withFields } from '../../../../lib/map-same.ts';
 import { deepEqual } from '../../equal.ts';
 import { duplicate, type FieldError, invalid, notSupported, required } from '../../field-error.ts';
 import { defineKind } from '../../kind.ts';
-import { immutableFields, pushComplaints } from '../../metadata.ts';
+import { pushComplaints } from '../../metadata.ts';
 import { isQualifiedName } from '../../names.ts';
 import { age, columns } from '../../table.ts';
 import type { KubeObject, StorageClass } from '../../types.ts';
@@ -56,7 +56,6 @@ export const storageclasses = defineKind<StorageClass>({
     return errors;
   },
   warnings: classWarnings,
-  validateUpdate: immutableFields('parameters', 'provisioner', 'reclaimPolicy', 'volumeBindingMode'),
   columns: columns('Name,Provisioner,ReclaimPolicy,VolumeBindingMode,AllowVolumeExpansion,Age'),
   row: (storageClass, nowMs) => [
     isDefaultClass(storageClass) ? `${storageClass.metadata.name} (default)` : storageClass.metadata.name,

@@ -1,11 +1,10 @@
-import { integer, record } from '../../../../lib/fields.ts';
-import { type FieldError, forbiddenField, required } from '../../field-error.ts';
+import { integer, record, text } from '../../../../lib/fields.ts';
+import { type FieldError, forbiddenField, required, tooLong } from '../../field-error.ts';
 import { defineKind, withOldMetadata } from '../../kind.ts';
 import { pushComplaints } from '../../metadata.ts';
 import { isDnsSubdomain, isInRange } from '../../names.ts';
 import { age, columns } from '../../table.ts';
 import type { KubeObject, PersistentVolume } from '../../types.ts';
-import { immutableSpec } from '../../validation/internal-form.ts';
 import { validateDriverName } from '../../validation/pods/volume-source-validation.ts';
 import { validateInlineVolume } from '../../validation/volume-validation.ts';
 
@@ -49,10 +48,10 @@ export const volumeattachments = defineKind<VolumeAttachment>({
       pushComplaints(errors, 'spec.source.persistentVolumeName', volume, isDnsSubdomain(volume));
     return errors;
   },
-  validateUpdate: immutableSpec('storage.VolumeAttachmentSpec'),
   validateStatusUpdate({ status }) {
     const errors: FieldError[] = [];
     for (const name of ['attachError', 'detachError']) {
+      if (text(status, name, 'message').length > 1024) errors.push(tooLong(`status.${name}.message`, 1024));
       const code = integer(record(record(status)[name])['errorCode']);
       pushComplaints(errors, `status.${name}.errorCode`, code, isInRange(code, 0, 2_147_483_647));
     }

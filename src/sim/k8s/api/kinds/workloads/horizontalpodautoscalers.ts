@@ -1,10 +1,9 @@
 import { mapSame, withFields } from '../../../../lib/map-same.ts';
-import { defineKind } from '../../kind.ts';
+import { defineKind, specChanged } from '../../kind.ts';
 import { canonicalQuantity } from '../../quantity.ts';
 import { age, columns } from '../../table.ts';
 import type { HorizontalPodAutoscaler, MetricSpec, MetricStatus, Quantity, ScalingRules } from '../../types.ts';
-import { validateAutoscaler } from '../../validation/autoscaler-validation.ts';
-import { validateCounts } from '../../validation/status-validation.ts';
+import { validateAutoscaler, validateAutoscalerStatus } from '../../validation/autoscaler-validation.ts';
 
 /** @source pkg/registry/autoscaling/horizontalpodautoscaler/strategy.go, pkg/apis/autoscaling/v2/defaults.go */
 export const horizontalpodautoscalers = defineKind<HorizontalPodAutoscaler>({
@@ -19,8 +18,9 @@ export const horizontalpodautoscalers = defineKind<HorizontalPodAutoscaler>({
   schema: 'autoscaling.HorizontalPodAutoscaler',
   initialStatus: { desiredReplicas: 0, currentMetrics: null },
   defaults: defaultAutoscaler,
+  raisesGeneration: specChanged,
   validate: validateAutoscaler,
-  validateStatusUpdate: validateCounts('currentReplicas desiredReplicas'),
+  validateStatusUpdate: validateAutoscalerStatus,
   columns: columns('Name,Reference,Targets,MinPods,MaxPods,Replicas,Age'),
   row: (autoscaler, nowMs) => [
     autoscaler.metadata.name,

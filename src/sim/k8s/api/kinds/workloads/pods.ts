@@ -2,6 +2,7 @@ import { mapSame, withFields } from '../../../../lib/map-same.ts';
 import { defineKind, specChanged } from '../../kind.ts';
 import { appArmorWarnings, withAppArmorFields } from '../../pods/app-armor-annotation.ts';
 import { defaultPod, defaultPodStatus } from '../../pods/pod-defaults.ts';
+import { withPodLevelDefaults } from '../../pods/pod-level-defaults.ts';
 import { podQosClass } from '../../pods/pod-resources.ts';
 import { podCells } from '../../pods/pod-row.ts';
 import { columns } from '../../table.ts';
@@ -40,19 +41,21 @@ export const pods = defineKind<Pod>({
   schema: 'core.Pod',
   defaults: defaultPod,
   prepareCreate(pod) {
-    const prepared = withAppArmorFields(withMatchLabelKeys(pod));
+    const prepared = withAppArmorFields(withMatchLabelKeys(withFields(pod, { spec: withPodLevelDefaults(pod.spec) })));
     return {
       ...prepared,
       status: {
         phase: 'Pending',
-        // Like the real server, believes a class that the client sends.
-        qosClass: pod.status?.qosClass || podQosClass(pod),
+        qosClass: podQosClass(prepared),
         ...((pod.spec.schedulingGates?.length ?? 0) > 0 && {
           conditions: [{ ...SCHEDULING_GATED, lastTransitionTime: pod.metadata.creationTimestamp }],
         }),
       },
     };
   },
+  // A client that does not know the pod's own resources must not remove them.
+  prepareUpdate: (pod, old) =>
+    withFields(pod, { spec: withFields(pod.spec, { resources: pod.spec.resources ?? old.spec.resources }) }),
   raisesGeneration: specChanged,
   prepareStatusUpdate(pod, old) {
     const { ownerReferences: _own, deletionTimestamp: _at, ...metadata } = pod.metadata;
@@ -61,7 +64,7 @@ export const pods = defineKind<Pod>({
       ...(old.metadata.ownerReferences !== undefined && { ownerReferences: old.metadata.ownerReferences }),
       ...(old.metadata.deletionTimestamp !== undefined && { deletionTimestamp: old.metadata.deletionTimestamp }),
     };
-    return { ...pod, metadata: kept, status: defaultPodStatus(withAlignedPodIps(keepObservedGeneration(pod, old))) };
+    return { ...pod, metadata: kept, status: defaultPodStatus(withAlignedPodIps(withOmittedKept(pod, old))) };
   },
   validateStatusUpdate: validatePodStatus,
   validate(pod) {
@@ -176,8 +179,8 @@ function withRequirements<T extends PodAffinityTerm | TopologySpreadConstraint>(
   return { ...term, labelSelector: { ...term.labelSelector, matchExpressions } };
 }
 
-/** A status update without `observedGeneration` or QoS class keeps the old values. */
-function keepObservedGeneration(pod: Pod, old: Pod): NonNullable<Pod['status']> {
+/** A status update without `observedGeneration`, QoS class or the statuses of device claims keeps the old values. */
+function withOmittedKept(pod: Pod, old: Pod): NonNullable<Pod['status']> {
   const status = pod.status ?? {};
   const before = old.status ?? {};
   const observedGeneration = status.observedGeneration || before.observedGeneration;
@@ -185,6 +188,8 @@ function keepObservedGeneration(pod: Pod, old: Pod): NonNullable<Pod['status']> 
   let next = status;
   if (observedGeneration !== undefined) next = withFields(next, { observedGeneration });
   if (qosClass !== undefined) next = withFields(next, { qosClass });
+  for (const name of ['resourceClaimStatuses', 'extendedResourceClaimStatus'])
+    next = withFields(next, { [name]: status[name] ?? before[name] });
   if (next.conditions === undefined) return next;
   const conditions = mapSame(next.conditions, (condition) => {
     if (condition.observedGeneration) return condition;

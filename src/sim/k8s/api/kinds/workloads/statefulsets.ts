@@ -33,7 +33,8 @@ export const statefulsets = defineKind<StatefulSet>({
   validateName: nameIsDnsLabel,
   initialStatus: { replicas: 0, availableReplicas: 0 },
   defaults: defaultStatefulSet,
-  raisesGeneration: specChanged,
+  // A set that an older release has stored may lack a default, which is no change.
+  raisesGeneration: (set, old) => specChanged(set, defaultStatefulSet(old)),
   validate: validateStatefulSet,
   revalidateOnUpdate: false,
   validateUpdate: validateStatefulSetUpdate,
@@ -65,10 +66,12 @@ function defaultStatefulSet(set: StatefulSet): StatefulSet {
   let updateStrategy = spec.updateStrategy ?? {};
   if (updateStrategy.type === undefined)
     updateStrategy = { rollingUpdate: {}, ...updateStrategy, type: 'RollingUpdate' };
-  if (updateStrategy.type === 'RollingUpdate' && updateStrategy.rollingUpdate?.partition === undefined) {
-    if (updateStrategy.rollingUpdate !== undefined) {
-      updateStrategy = { ...updateStrategy, rollingUpdate: { ...updateStrategy.rollingUpdate, partition: 0 } };
-    }
+  const { rollingUpdate } = updateStrategy;
+  if (updateStrategy.type === 'RollingUpdate' && rollingUpdate !== undefined) {
+    const { partition = 0, maxUnavailable = 1 } = rollingUpdate;
+    updateStrategy = withFields(updateStrategy, {
+      rollingUpdate: withFields(rollingUpdate, { partition, maxUnavailable }),
+    });
   }
   const retention = spec.persistentVolumeClaimRetentionPolicy ?? {};
   const completeRetention = retention.whenDeleted !== undefined && retention.whenScaled !== undefined;

@@ -30,7 +30,7 @@ import { isDns1035Label, isDnsSubdomain } from '../../names.ts';
 import { isConditionTrue } from '../../table.ts';
 import type { Condition } from '../../types.ts';
 import { validateClient, validateReviewVersions } from '../webhook-client.ts';
-import { unknownFormats, validateSchema } from './schema-keywords.ts';
+import { everySchema, unknownFormats, validateSchema } from './schema-keywords.ts';
 
 const COLUMN_TYPES = ['boolean', 'date', 'integer', 'number', 'string'];
 const COLUMN_FORMATS = ['byte', 'date', 'date-time', 'double', 'float', 'int32', 'int64', 'password'];
@@ -229,17 +229,27 @@ function validateSelectableFields(
   if (paths.size > MAX_SELECTABLE_FIELDS) errors.push(tooMany(field, paths.size, MAX_SELECTABLE_FIELDS));
 }
 
-/** Warns about unknown formats, unless the old definition had them too. */
+/** Warns about unknown formats and about sets of objects or lists, unless the old definition had them too. */
 export function definitionWarnings(
   definition: CustomResourceDefinition,
   old?: CustomResourceDefinition,
 ): readonly string[] {
-  const formatsOf = (of: CustomResourceDefinition | undefined) =>
-    (of?.spec.versions ?? []).flatMap(({ schema }) => unknownFormats(schema?.openAPIV3Schema ?? {}));
-  const known = formatsOf(old);
-  return [...new Set(formatsOf(definition))]
-    .filter((format) => !known.includes(format))
-    .map((format) => `unrecognized format ${goQuote(format)}`);
+  const known = schemaWarnings(old);
+  return [...new Set(schemaWarnings(definition))].filter((warning) => !known.includes(warning));
+}
+
+function schemaWarnings(definition: CustomResourceDefinition | undefined): readonly string[] {
+  const schemas = (definition?.spec.versions ?? []).map(({ schema }) => schema?.openAPIV3Schema ?? {});
+  const sets = schemas.flatMap(everySchema).filter((schema) => schema['x-kubernetes-list-type'] === 'set');
+  return [
+    ...schemas.flatMap(unknownFormats).map((format) => `unrecognized format ${goQuote(format)}`),
+    ...['array', 'object']
+      .filter((type) => sets.some(({ items }) => items?.type === type))
+      .map(
+        (type) =>
+          `x-kubernetes-list-type: set for items of type "${type}" is not supported by server-side apply or CEL validation rules`,
+      ),
+  ];
 }
 
 function validateSubresources(errors: FieldError[], { subresources }: DefinedVersion, field: string): void {

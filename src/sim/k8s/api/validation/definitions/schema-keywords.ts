@@ -54,7 +54,7 @@ function validateRootWithStatus(errors: FieldError[], root: Schema, field: strin
     errors.push(invalid(field, root, `only [${AT_ROOT}] fields are allowed ${when}`));
 }
 
-function everySchema(schema: Schema): readonly Schema[] {
+export function everySchema(schema: Schema): readonly Schema[] {
   const { items, properties = {}, additionalProperties } = schema;
   const conditions = conditionsOf(schema).map(([, condition]) => condition);
   const parts = [items, ...conditions, ...Object.values(properties), additionalProperties];

@@ -11,12 +11,11 @@ import { isDnsLabel, isDnsSubdomain, isLabelValue, isQualifiedName } from '../..
 import type { KubeObject, NodeSelectorTerm, ObjectMeta, Toleration } from '../../types.ts';
 import { validateCount, validateUnique } from '../common-validation.ts';
 import { type Fields, itemsIn, textIn } from '../fields.ts';
-import { validateSameObject } from '../internal-form.ts';
 import { validateNodeSelector } from '../pods/placement-validation.ts';
 import { validateDriverName } from '../pods/volume-source-validation.ts';
 import { type DeviceSelector, validateSelectors } from './device-selector.ts';
 import { validateBindingConditions } from './device-sharing.ts';
-import { DEVICE_EFFECTS, validateAttributeName } from './device-slice.ts';
+import { DEVICE_EFFECTS } from './device-slice.ts';
 import { validateData, validateDeviceId, validateDeviceStatuses } from './device-status.ts';
 
 interface ExactRequest {
@@ -177,16 +176,9 @@ function validateConstraint(
   field: string,
 ): void {
   validateReferences(errors, constraint.requests, spec, field);
-  const key = constraint.matchAttribute === undefined ? 'distinctAttribute' : 'matchAttribute';
-  const attribute = constraint[key];
-  if (attribute === undefined) {
-    const detail = 'exactly one of "matchAttribute" or "distinctAttribute" is required, but multiple fields are set';
-    errors.push(required(field, detail));
-    return;
-  }
-  validateAttributeName(errors, attribute, `${field}.${key}`);
-  const detail = 'a fully qualified name must be a domain and a name separated by a slash';
-  if (!attribute.includes('/')) errors.push(invalid(`${field}.${key}`, attribute, detail));
+  if (constraint.matchAttribute !== undefined || constraint.distinctAttribute !== undefined) return;
+  const detail = 'exactly one of "matchAttribute" or "distinctAttribute" is required, but multiple fields are set';
+  errors.push(required(field, detail));
 }
 
 function validateReferences(
@@ -234,9 +226,7 @@ export function validateDeviceClaimStatus(
     users.some((user) => !old.status?.reservedFor?.some((other) => semanticEqual(user, other)))
   )
     refuseUsers('new entries may not be added while `deallocationRequested` or `deletionTimestamp` are set');
-  if (allocation === undefined) return errors;
-  if (old.status?.allocation === undefined) validateAllocation(errors, allocation, spec);
-  else validateSameObject(errors, 'resource.AllocationResult', allocation, old.status.allocation, 'status.allocation');
+  if (allocation !== undefined && old.status?.allocation === undefined) validateAllocation(errors, allocation, spec);
   return errors;
 }
 
@@ -265,6 +255,7 @@ function validateAllocation(
       validateRequestName(errors, textIn(result['request']), spec, `${at}.request`);
       validateDeviceId(errors, result, at);
       validateBindingConditions(errors, result, at);
+      validateDeviceTolerations(errors, devices?.results?.[i]?.tolerations, at);
     }
   // The configurations come from the claim and from its classes.
   if (validateCount(errors, config, 2 * MAX_ITEMS, `${field}.config`))
@@ -316,7 +307,15 @@ function validateRequest(errors: FieldError[], request: ExactRequest, field: str
   } else if (allocationMode !== 'ExactCount')
     errors.push(notSupported(`${field}.allocationMode`, allocationMode, ['All', 'ExactCount']));
   else if (count <= 0) errors.push(invalid(`${field}.count`, count, 'must be greater than zero'));
-  request.tolerations?.forEach(({ key, operator = '', value = '', effect }, i) => {
+  validateDeviceTolerations(errors, request.tolerations, field);
+}
+
+function validateDeviceTolerations(
+  errors: FieldError[],
+  tolerations: ExactRequest['tolerations'],
+  field: string,
+): void {
+  tolerations?.forEach(({ key, operator = '', value = '', effect }, i) => {
     const at = `${field}.tolerations[${i}]`;
     if (key) pushComplaints(errors, `${at}.key`, key, isQualifiedName(key));
     if (operator === 'Exists' && value !== '')

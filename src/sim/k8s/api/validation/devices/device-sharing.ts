@@ -112,16 +112,22 @@ function validateRange(
   }
   const tooLarge = `is larger than capacity value: ${capacity}`;
   if (exceeds(min, capacity)) refuse('min', min, `min ${tooLarge}`);
-  if (exceeds(min, defaultValue)) refuse('min', defaultValue, `default is less than min: ${min}`);
+  if (exceeds(min, defaultValue)) refuse('default', defaultValue, `default is less than min: ${min}`);
   if (max !== undefined) {
     if (exceeds(min, max)) refuse('max', min, `min is larger than max: ${max}`);
     if (exceeds(max, capacity)) refuse('max', max, `max ${tooLarge}`);
-    if (exceeds(defaultValue, max)) refuse('max', defaultValue, `default is more than max: ${max}`);
+    if (exceeds(defaultValue, max)) refuse('default', defaultValue, `default is more than max: ${max}`);
   }
   if (step === undefined) return;
+  if (!exceeds(step, '0')) {
+    refuse('step', step, 'must be greater than zero');
+    return;
+  }
   const next = addQuantities(min, step);
   if (exceeds(next, capacity)) refuse('step', step, `one step ${next} ${tooLarge}`);
-  for (const value of [defaultValue, max])
+  const negative = Object.entries({ default: defaultValue, min, max }).filter(([, value = '0']) => exceeds('0', value));
+  for (const [name, value = ''] of negative) refuse(name, value, 'must be greater than or equal to 0');
+  for (const value of negative.length > 0 ? [] : [defaultValue, max])
     if (value !== undefined && (quantityValue(value) - quantityValue(min)) % quantityValue(step) !== 0)
       refuse('step', value, `value is not a multiple of a given step (${step}) from (${min})`);
 }

@@ -145,18 +145,15 @@ function validateDevicePlace(errors: FieldError[], device: Fields, hasOwnPlace: 
 }
 
 function validateAttribute(errors: FieldError[], attribute: Fields, field: string): void {
-  const { int = null, bool = null, string = null, version = null } = attribute;
+  const { string, version } = attribute;
   if (textIn(string).length > MAX_VALUE) errors.push(tooLong(`${field}.string`, MAX_VALUE));
   if (typeof version === 'string' && !isStrictVersion(version))
     errors.push(invalid(`${field}.version`, version, 'must be a string compatible with semver.org spec 2.0.0'));
   if (textIn(version).length > MAX_VALUE) errors.push(tooLong(`${field}.version`, MAX_VALUE));
-  const { length } = Object.keys(attribute);
-  const shown = { IntValue: int, BoolValue: bool, StringValue: string, VersionValue: version };
-  if (length !== 1) errors.push(invalid(field, length === 0 ? '' : shown, 'exactly one value must be specified'));
 }
 
 /** `model`, or with the driver's domain `example.com/model`. */
-export function validateAttributeName(errors: FieldError[], name: string, field: string): void {
+function validateAttributeName(errors: FieldError[], name: string, field: string): void {
   const [id = '', domain, ...more] = name.split('/').reverse();
   if (more.length > 0) return;
   if (domain === '') errors.push(invalid(field, '', 'the domain must not be empty'));

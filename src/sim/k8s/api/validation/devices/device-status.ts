@@ -4,10 +4,9 @@
  */
 
 import { formatIp, parseCidr, parseIp } from '../../../../lib/address.ts';
-import { byteLength } from '../../../../lib/bytes.ts';
 import { list, record } from '../../../../lib/fields.ts';
 import { isRecord } from '../../../../lib/is-record.ts';
-import { duplicate, type FieldError, invalid, tooLong } from '../../field-error.ts';
+import { type FieldError, invalid, tooLong } from '../../field-error.ts';
 import { pushComplaints } from '../../metadata.ts';
 import { isDnsLabel } from '../../names.ts';
 import { validateCount, validateStandardConditions, validateUnique } from '../common-validation.ts';
@@ -37,15 +36,13 @@ export function validateDeviceStatuses(errors: FieldError[], given: unknown, all
     validateStandardConditions(errors, status['conditions'], `${at}.conditions`);
     if (status['data'] !== undefined && status['data'] !== null) validateData(errors, status['data'], `${at}.data`);
     validateNetwork(errors, record(status['networkData']), `${at}.networkData`);
-    if (keys.indexOf(keyOf(status)) < i) errors.push(duplicate(at, idOf(status)));
   }
 }
 
-export function validateDeviceId(errors: FieldError[], { driver, pool, device, shareID }: Fields, field: string): void {
+export function validateDeviceId(errors: FieldError[], { driver, pool, device }: Fields, field: string): void {
   validateDriverName(errors, textIn(driver), `${field}.driver`);
   validatePoolName(errors, textIn(pool), `${field}.pool`);
   pushComplaints(errors, `${field}.device`, textIn(device), isDnsLabel(textIn(device)));
-  if (typeof shareID === 'string') pushComplaints(errors, `${field}.shareID`, shareID, isUuid(shareID));
 }
 
 /** Validates the JSON that only a driver understands. */
@@ -54,19 +51,7 @@ export function validateData(errors: FieldError[], data: unknown, field: string)
   else if (!isRecord(data)) errors.push(invalid(field, '<value omitted>', 'must be a valid JSON object'));
 }
 
-function isUuid(text: string): readonly string[] {
-  if (/^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/.test(text)) return [];
-  if (/^((urn:uuid:)?[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}|\{[\da-f-]{36}\}|[\da-f]{32})$/i.test(text))
-    return [
-      'uid must be in RFC 4122 normalized form, `xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx` with lowercase hexadecimal characters',
-    ];
-  const why = [32, 36, 38, 45].includes(byteLength(text)) ? 'format' : `length: ${byteLength(text)}`;
-  return [`error validating uid: invalid UUID ${why}`];
-}
-
 function validateNetwork(errors: FieldError[], network: Fields, field: string): void {
-  for (const [name, max] of Object.entries({ interfaceName: 256, hardwareAddress: 128 }))
-    if (textIn(network[name]).length > max) errors.push(tooLong(`${field}.${name}`, max));
   const addresses = textsIn(network['ips']);
   if (!validateCount(errors, addresses, 16, `${field}.ips`)) return;
   for (const [i, address] of addresses.entries())

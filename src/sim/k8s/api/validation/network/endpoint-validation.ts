@@ -15,7 +15,6 @@ import { validateDomain, validateEndpointIp, validateIp } from './address-valida
 
 const ADDRESS_TYPES = ['FQDN', 'IPv4', 'IPv6'];
 const MAX_ENDPOINTS = 1000;
-const MAX_ADDRESSES = 100;
 const MAX_HINTS = 8;
 const MAX_PORTS = 20_000;
 
@@ -75,8 +74,6 @@ function validatePorts(errors: FieldError[], ports: NonNullable<EndpointSlice['p
 
 function validateEndpoint(errors: FieldError[], endpoint: Endpoint, addressType: string, field: string): void {
   const addresses = endpoint.addresses ?? [];
-  if (addresses.length === 0) errors.push(required(`${field}.addresses`, 'must contain at least 1 address'));
-  validateCount(errors, addresses, MAX_ADDRESSES, `${field}.addresses`);
   if (addressType === 'IPv4' || addressType === 'IPv6') {
     addresses.forEach((address, i) => {
       const ip = validateIp(errors, address, `${field}.addresses[${i}]`);

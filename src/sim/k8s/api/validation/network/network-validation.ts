@@ -156,7 +156,7 @@ function validatePolicyPort(errors: FieldError[], { protocol, port, endPort }: N
   if (typeof port === 'number') {
     pushComplaints(errors, `${field}.port`, port, isPortNumber(port));
     if (endPort === undefined) return;
-    if (endPort < port) errors.push(invalid(`${field}.endPort`, port, 'must be greater than or equal to `port`'));
+    if (endPort < port) errors.push(invalid(`${field}.endPort`, endPort, 'must be greater than or equal to `port`'));
     pushComplaints(errors, `${field}.endPort`, endPort, isPortNumber(endPort));
   } else if (port !== undefined) {
     if (endPort !== undefined) {

@@ -72,6 +72,6 @@ function isUsedBy(container: Container, name: string): readonly string[] {
   return claims.some((claim) => name === `claim:${[claim['name'], claim['request']].filter(Boolean).join('/')}`)
     ? []
     : [
-        "must match one of the container's resource claims in a format 'claim:<claimName>/<request>' or 'claim:<claimName>' if request is empty",
+        "must match one of the container's resource claims as 'claim:<claimName>/<requestName>' when container.resources.claims[*].request is set or 'claim:<claimName>' when it is empty",
       ];
 }

@@ -13,7 +13,7 @@ import type { Fields } from '../fields.ts';
 const SYSTEMS = ['linux', 'windows'];
 /** Fields that Windows pods may not set, in the order of the server's errors; a leading dot means a field of the security context. */
 const NOT_ON_WINDOWS =
-  '.appArmorProfile .seLinuxOptions hostUsers hostPID hostIPC .seccompProfile .fsGroup .fsGroupChangePolicy .sysctls shareProcessNamespace .runAsUser .runAsGroup .supplementalGroups .supplementalGroupsPolicy .seLinuxChangePolicy';
+  '.appArmorProfile .seLinuxOptions .seccompProfile .fsGroup .fsGroupChangePolicy .sysctls .runAsUser .runAsGroup .supplementalGroups .supplementalGroupsPolicy .seLinuxChangePolicy hostUsers hostPID hostIPC shareProcessNamespace';
 const NOT_IN_WINDOWS_CONTAINERS =
   'appArmorProfile seLinuxOptions seccompProfile capabilities readOnlyRootFilesystem privileged allowPrivilegeEscalation procMount runAsUser runAsGroup';
 

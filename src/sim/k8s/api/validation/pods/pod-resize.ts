@@ -6,6 +6,7 @@
 import { objects } from '../../../../lib/fields.ts';
 import { semanticEqual } from '../../equal.ts';
 import { type FieldError, forbiddenField, invalid } from '../../field-error.ts';
+import { withPodLevelDefaults } from '../../pods/pod-level-defaults.ts';
 import { podQosClass } from '../../pods/pod-resources.ts';
 import type { Container, Pod, ResourceRequirements } from '../../types.ts';
 import { MIRROR_ANNOTATION } from './pod-annotations.ts';
@@ -23,14 +24,14 @@ export function prepareResize(wanted: Pod, old: Pod): Pod {
       const { resources = {}, resizePolicy } = container;
       return { ...kept, resources, ...(resizePolicy !== undefined && { resizePolicy }) };
     });
-  const { resources: _, initContainers: oldInit, ...rest } = old.spec;
+  const { initContainers: oldInit, ...rest } = old.spec;
   const { resources, initContainers, containers = [] } = wanted.spec;
-  const spec = {
+  const spec = withPodLevelDefaults({
     ...rest,
     containers: merged(containers, old.spec.containers),
     ...(initContainers && { initContainers: merged(initContainers, oldInit) }),
     ...(resources && { resources }),
-  };
+  });
   if (semanticEqual(spec, old.spec)) return old;
   return { ...old, metadata: { ...old.metadata, generation: (old.metadata.generation ?? 0) + 1 }, spec };
 }
@@ -71,8 +72,6 @@ function validateOwnResources(
   now: ResourceRequirements | undefined,
   before: ResourceRequirements | undefined,
 ): FieldError[] {
-  if (now === undefined && removedParts(now, before).length > 0)
-    return [forbiddenField('spec.resources', 'pod-level resources cannot be removed')];
   const errors = removedParts(now, before).map((part) =>
     forbiddenField(`spec.resources.${part}`, `pod-level resource ${part} cannot be removed`),
   );
@@ -98,8 +97,7 @@ function removedParts(now: ResourceRequirements | undefined, before: ResourceReq
 /** Whether more than cpu and memory has changed. */
 function changesMore(now: Container, before: Container): boolean {
   return !semanticEqual(
-    // The real server compares without the new claims, so a container with claims cannot be resized.
-    { ...now, resources: { ...fixedPart(now.resources), claims: [] } },
+    { ...now, resources: fixedPart(now.resources) },
     { ...before, resources: fixedPart(before.resources) },
   );
 }

@@ -7,7 +7,7 @@ import { integer, list, record } from '../../../../lib/fields.ts';
 import type { FieldError } from '../../field-error.ts';
 import { forbiddenField, invalid } from '../../field-error.ts';
 import { pushComplaints, validateImmutable } from '../../metadata.ts';
-import { isDnsSubdomain, isQualifiedName, isUnixId } from '../../names.ts';
+import { isDnsSubdomain, isInRange, isQualifiedName, isUnixId } from '../../names.ts';
 import type { Container, ContainerStatus, Pod, PodSpec } from '../../types.ts';
 import { validateUnique } from '../common-validation.ts';
 import type { Fields } from '../fields.ts';
@@ -114,7 +114,7 @@ function validateUser(errors: FieldError[], user: unknown, field: string): void 
   if (user === undefined) return;
   const { uid, gid, supplementalGroups } = record(user);
   const check = (id: unknown, name: string) => pushComplaints(errors, `${field}.${name}`, id, isUnixId(integer(id)));
-  check(uid, 'uid');
+  pushComplaints(errors, `${field}.uid`, uid, isInRange(integer(uid), 0, 2 ** 32 - 1));
   check(gid, 'gid');
   for (const [i, group] of list(supplementalGroups).entries()) check(group, `supplementalGroups[${i}]`);
 }

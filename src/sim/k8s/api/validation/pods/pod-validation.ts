@@ -24,7 +24,7 @@ import {
   validateContainersFitPod,
   validatePodLevelResources,
 } from './resource-validation.ts';
-import { validatePodSecurity } from './security-validation.ts';
+import { validatePodSecurity, validateProcessSharing } from './security-validation.ts';
 
 export interface PodContext {
   /** The name of the pod, from which the claims of its ephemeral volumes get theirs. */
@@ -38,7 +38,7 @@ const RESTART_POLICIES = ['Always', 'OnFailure', 'Never'];
 const DNS_POLICIES = ['ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None'];
 
 export function validatePodSpec(errors: FieldError[], spec: PodSpec, field: string, context: PodContext): void {
-  const volumes = validateVolumes(errors, spec.volumes, `${field}.volumes`, context.isPod);
+  const volumes = validateVolumes(errors, spec.volumes, `${field}.volumes`);
   if (context.name) validateEphemeralClaims(errors, spec.volumes ?? [], context.name, `${field}.volumes`);
   if (context.isMirror && spec.resourceClaims?.length)
     errors.push(forbiddenField('[]', 'static pods do not support resource claims'));
@@ -63,6 +63,7 @@ export function validatePodSpec(errors: FieldError[], spec: PodSpec, field: stri
   validateChoice(errors, spec.dnsPolicy, DNS_POLICIES, `${field}.dnsPolicy`);
   if (spec.nodeSelector !== undefined) validateLabels(errors, spec.nodeSelector, `${field}.nodeSelector`);
   validatePodSecurity(errors, spec, `${field}.securityContext`);
+  validateProcessSharing(errors, spec, field);
   if (spec.affinity !== undefined) validateAffinity(errors, spec.affinity, `${field}.affinity`);
   validateDns(errors, spec, `${field}.dnsConfig`);
   spec.readinessGates?.forEach(({ conditionType }, i) => {

@@ -67,13 +67,12 @@ export function validateVolumes(
   errors: FieldError[],
   volumes: readonly Volume[] | undefined,
   field: string,
-  isPod: boolean,
 ): ReadonlyMap<string, Volume> {
   const names = new Map<string, Volume>();
   volumes?.forEach((volume, i) => {
     const path = `${field}[${i}]`;
     const own: FieldError[] = [];
-    validateVolumeSource(own, volume, path, isPod);
+    validateVolumeSource(own, volume, path);
     if (!volume.name) own.push(required(`${path}.name`));
     else pushComplaints(own, `${path}.name`, volume.name, isDnsLabel(volume.name));
     if (names.has(volume.name)) own.push(duplicate(`${path}.name`, volume.name));
@@ -83,7 +82,7 @@ export function validateVolumes(
   return names;
 }
 
-function validateVolumeSource(errors: FieldError[], volume: Volume, path: string, isPod: boolean): void {
+function validateVolumeSource(errors: FieldError[], volume: Volume, path: string): void {
   // The defaults make a volume without a source an emptyDir.
   const sources = SOURCES.filter((source) => volume[source] !== undefined);
   const { initiatorName, targetPortal } = record(volume['iscsi']);
@@ -92,11 +91,11 @@ function validateVolumeSource(errors: FieldError[], volume: Volume, path: string
   sources.forEach((source, i) => {
     const called = MISSPELT[source] ?? source;
     if (i > 0) errors.push(forbiddenField(`${path}.${called}`, 'may not specify more than 1 volume type'));
-    else validateSource(errors, source, record(volume[source]), path, isPod);
+    else validateSource(errors, source, record(volume[source]), path);
   });
 }
 
-function validateSource(errors: FieldError[], source: string, given: Fields, path: string, isPod: boolean): void {
+function validateSource(errors: FieldError[], source: string, given: Fields, path: string): void {
   const field = `${path}.${source}`;
   switch (source) {
     case 'emptyDir': {
@@ -126,7 +125,7 @@ function validateSource(errors: FieldError[], source: string, given: Fields, pat
       validateProjections(errors, given['sources'], field);
       return;
     case 'image':
-      if (isPod && !given['reference']) errors.push(required(`${field}.reference`));
+      if (!given['reference']) errors.push(required(`${field}.reference`));
       validatePullPolicy(errors, given['pullPolicy'], `${field}.pullPolicy`);
       return;
     case 'ephemeral':

@@ -54,7 +54,6 @@ export function validatePodSecurity(errors: FieldError[], spec: PodSpec, field: 
   for (const name of ['fsGroup', 'runAsUser', 'runAsGroup']) validateId(errors, context, name, field);
   for (const [i, group] of list(context['supplementalGroups']).entries())
     pushComplaints(errors, `${field}.supplementalGroups[${i}]`, group, isUnixId(integer(group)));
-  validateProcessSharing(errors, spec, field);
   validateSysctls(errors, context['sysctls'], spec, `${field}.sysctls`);
   validateOneOf(errors, context, 'fsGroupChangePolicy', ['Always', 'OnRootMismatch'], field);
   validateSeccomp(errors, context['seccompProfile'], `${field}.seccompProfile`);
@@ -64,7 +63,7 @@ export function validatePodSecurity(errors: FieldError[], spec: PodSpec, field: 
   validateOneOf(errors, context, 'seLinuxChangePolicy', ['Recursive'], field);
 }
 
-function validateProcessSharing(errors: FieldError[], spec: PodSpec, field: string): void {
+export function validateProcessSharing(errors: FieldError[], spec: PodSpec, field: string): void {
   if (spec['shareProcessNamespace'] !== true || spec['hostPID'] !== true) return;
   const detail = 'ShareProcessNamespace and HostPID cannot both be enabled';
   errors.push(invalid(`${field}.shareProcessNamespace`, true, detail));
