@@ -9,6 +9,7 @@ import { isRecord } from '../../../src/sim/lib/is-record.ts';
 import { createWorld, FLAGS, type World } from '../../sim/k8s/apiserver/world.ts';
 import { inOrder } from '../../support/in-order.ts';
 import { ask } from '../serve/https-client.ts';
+import { isExplainedByRelease } from './newest-release.ts';
 import { changed, type Step, type Table } from './requests.ts';
 
 interface Answer {
@@ -20,7 +21,7 @@ interface Answer {
 interface Options {
   /** Admission plugins for both servers. */
   readonly plugins: string;
-  /** Feature gates that the real server needs to behave as 1.36. */
+  /** Feature gates that the real server needs to behave as 1.37. */
   readonly gates: readonly string[];
   /** `--allow-privileged` of both servers; true by default. */
   readonly allowsPrivileged?: boolean;
@@ -46,8 +47,9 @@ export async function compareServers(tables: readonly Table[], options: Options)
 
   for (const table of tables) {
     const answersTo = inOrder(Object.values(table).flat(), async (step) => {
-      const ours = shown(step, await askOurs(world, step));
-      return { ours, theirs: real && step.differs === undefined ? await realAnswer(real, step, ours) : ours };
+      const answer = await askOurs(world, step);
+      const ours = shown(step, answer);
+      return { ours, theirs: real && step.differs === undefined ? await realAnswer(real, step, answer) : ours };
     });
     describe.each(Object.entries(table))('%s', (_subject, steps) => {
       it.each(steps.map((step) => [step.method, step.path, step.says ?? 'succeeded', step] as const))(
@@ -159,10 +161,13 @@ function causesOf(body: unknown): string[] {
 }
 
 /** The real plugins read caches, which lag behind the last write. So dry runs wait, for a while, until they give our answer. */
-async function realAnswer(server: RealServer, step: Step, ours: string): Promise<string> {
+async function realAnswer(server: RealServer, step: Step, ourAnswer: Answer): Promise<string> {
+  const ours = shown(step, ourAnswer);
   const answerTo = async (sent: Step) => {
-    const answer = shown(step, await askReal(server, sent));
-    return step.reword === undefined ? answer : answer.replaceAll(...step.reword);
+    const given = await askReal(server, sent);
+    const answer = step.reword === undefined ? shown(step, given) : shown(step, given).replaceAll(...step.reword);
+    if (answer === ours) return answer;
+    return isExplainedByRelease(step, { ...given, shown: answer }, { ...ourAnswer, shown: ours }) ? ours : answer;
   };
   const isInvalid = (answer: string) => answer.startsWith('422');
   for (let tries = 0; tries < 30 && !step.hasNoDryRun; tries++) {

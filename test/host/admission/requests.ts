@@ -10,7 +10,7 @@ export interface Step extends Pick<HttpRequest, 'method' | 'path' | 'query' | 'b
   readonly says?: string;
   /** Why the real server answers otherwise. Then the request is only sent to ours. */
   readonly differs?: string;
-  /** Words of the real answer, and what 1.36 says instead. */
+  /** Words of the real answer, and what 1.37 says instead. */
   readonly reword?: readonly [real: string, ours: string];
   /** The path of the field in a successful answer that is compared, instead of its metadata and spec. */
   readonly shows?: string;

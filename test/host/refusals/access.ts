@@ -114,11 +114,11 @@ export const ACCESS: Table = {
   'priority and fairness': [
     queuing('must not be greater than 10000000', { queues: 10_000_001, handSize: -1 }),
     says(
-      'must be nil',
+      'queuing: Forbidden',
       vary(LEVEL, { 'spec.limited': { borrowingLimitPercent: -1, limitResponse: { type: 'Reject', queuing: {} } } }),
     ),
-    says('must not be empty', LEVEL),
-    says('must not be empty', vary(LEVEL, { 'spec.limited': undefined })),
+    says('queuing: Required value', LEVEL),
+    says('limited: Required value', vary(LEVEL, { 'spec.limited': undefined })),
     says('if and only if', vary(LEVEL, { 'spec.type': 'Exempt' })),
     says(
       'wildcard can only do suffix matching',

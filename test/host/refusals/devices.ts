@@ -59,8 +59,8 @@ export const DEVICES: Table = {
         reported({ device: 'b' }),
       ),
     ),
-    differs(QUOTED_ID, says('[1]: Duplicate value: {"Driver":"a"', reported({}, {}))),
-    says('invalid UUID format', status({ allocation: resulting({ shareID: 'z'.repeat(36) }) })),
+    differs(QUOTED_ID, says('[1]: Duplicate value: {"driver":"a"', reported({}, {}))),
+    says('must be a lowercase UUID', status({ allocation: resulting({ shareID: 'z'.repeat(36) }) })),
     says('data: Too long', reported({ data: { a: 'a'.repeat(10_240) } })),
     says('interfaceName: Too long', reported({ networkData: { interfaceName: 'a'.repeat(257) } })),
     says(
@@ -88,9 +88,9 @@ export const DEVICES: Table = {
       '1.34 allows 32 counter sets',
       says('sharedCounters: Too many: 9', slice({ sharedCounters: many(9, () => ({})) })),
     ),
-    differs('1.34 calls the value required', says('"": exactly one value', device({ attributes: { a: {} } }))),
+    differs('1.34 calls the value required', says('"": must specify one of', device({ attributes: { a: {} } }))),
     says('semver.org', device({ attributes: { a: { version: '1.0.0-01' } } })),
-    says('exactly one value', device({ attributes: { a: { int: 1, bool: true } } })),
+    says('must specify exactly one of', device({ attributes: { a: { int: 1, bool: true } } })),
     reworded(`[${LONG_ID}]`, '', says('Too long', device({ attributes: { [LONG_ID]: { int: 1 } } }))),
     says('must not exceed 32', device({ attributes: Object.fromEntries(many(33, (i) => [`a${i}`, { int: 1 }])) })),
     differs(

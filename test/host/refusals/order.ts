@@ -3,6 +3,7 @@ import {
   applied,
   by,
   create,
+  differs,
   namespace,
   patch,
   pod,
@@ -30,6 +31,7 @@ const lease = (name: string, metadata: object = {}, spec: object = {}) =>
   put(`order:leases/${name}`, { ...named(name, metadata), spec });
 const GATHERING = { aggregationRule: { clusterRoleSelectors: [{ matchLabels: { gathered: 'yes' } }] } };
 const OWNER = { apiVersion: 'v1', kind: 'ConfigMap', name: 'a', uid: 'a', controller: true };
+const UPDATES_ORPHANS = '1.34 refuses every update in a namespace that is gone';
 const TWICE = { ownerReferences: [OWNER, OWNER] };
 
 const POLICY: Step[] = [
@@ -176,7 +178,10 @@ export const ORDER: Table = {
     says('being terminated', applied('gone:configmaps/b', { apiVersion: 'v1', kind: 'ConfigMap', ...named('b') })),
     says('being terminated', post('gone:serviceaccounts/a/token', { spec: {} })),
     put('namespaces/gone/finalize', named('gone')),
-    says('namespaces "gone" not found', patch('gone:configmaps/a', { data: { a: 'b' } })),
+    says('namespaces "gone" not found', map('b', {}, 'gone')),
+    differs(UPDATES_ORPHANS, says('failed to configure policy', patch('gone:configmaps/a', { data: { a: 'b' } }))),
+    remove('validatingadmissionpolicybindings/order'),
+    differs(UPDATES_ORPHANS, says('200', patch('gone:configmaps/a', { data: { a: 'b' } }))),
     remove('gone:configmaps/a'),
   ],
   'an owner that is named twice': [

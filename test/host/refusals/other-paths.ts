@@ -4,7 +4,7 @@ import { at, text } from '../../../src/sim/lib/fields.ts';
 import { applied, changed, container, namespace, type Step, type Table } from '../admission/requests.ts';
 import { BASE_OBJECTS } from '../serve/api-parity/comparison.ts';
 
-/** 1.36 words the errors of these kinds otherwise than the real server; `version-differences.ts` has the details. */
+/** 1.37 words the errors of these kinds otherwise than the real server; `version-differences.ts` has the details. */
 const CHANGED_SINCE = ['HorizontalPodAutoscaler', 'ResourceClaim', 'StorageClass', 'VolumeAttachment'];
 
 /** Bodies for which the servers differ on other paths. */

@@ -54,6 +54,14 @@ export const PATCHES: Table = {
     strategic('cannot restore struct', { spec: { affinity: [] } }),
     strategic('cannot restore map', { spec: { nodeSelector: 1.5 } }),
     strategic('cannot restore', { spec: { nodeSelector: 1 } }),
+    strategic('map[spec:map[]]', {
+      spec: {
+        '$setElementOrder/containers': [{ name: 'c' }],
+        containers: [{ name: 'c', resources: { limits: { memory: '64MB' } } }],
+      },
+    }),
+    create('patches:secrets', 'a'),
+    { ...strategic('error decoding from json', { data: { a: '!' } }), path: '/api/v1/namespaces/patches/secrets/a' },
     strategic('200', { metadata: { labels: { $patch: 'delete' } } }),
   ],
   'server-side apply': [

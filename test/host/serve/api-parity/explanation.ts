@@ -30,6 +30,8 @@ export interface Explanation {
   readonly ours?: RegExp;
   /** With such a line, the real server stops before it looks at the rest. */
   readonly stops?: RegExp;
+  /** The same for our server. */
+  readonly ourStop?: RegExp;
 }
 
 const isCause = (line: string) => /^(FieldValue|InternalError)/.test(line);
@@ -45,6 +47,7 @@ export function unexplained(difference: Difference, explanations: readonly Expla
       (!ifInvalid || difference.real[0] === 'status 422'),
   );
   if (known.some(({ stops }) => difference.real.some((line) => stops?.test(line)))) return undefined;
+  if (known.some(({ ourStop }) => difference.ours.some((line) => ourStop?.test(line)))) return undefined;
   const blurred = (lines: readonly string[]) =>
     lines.map((line) => known.reduce((text, { blur }) => blur?.(text) ?? text, line));
   const reworded = (line: string) =>

@@ -1,8 +1,8 @@
-/** Where we differ from Kubernetes 1.36 on purpose. docs/fidelity/api-server.md tells users the same. */
+/** Where we differ from Kubernetes 1.37 on purpose. docs/fidelity/api-server.md tells users the same. */
 import type { Explanation } from './explanation.ts';
 
 /** A diff as the lines that it adds and removes in total. */
-function netChange(line: string): string {
+export function netChange(line: string): string {
   const [text = '', ...diff] = line.split('\n');
   if (!diff[0]?.startsWith('@@')) return line;
   const counts = new Map<string, number>();

@@ -1,7 +1,8 @@
-/** How Kubernetes 1.34, the real server of the comparison, differs from the 1.36 that we simulate. */
+/** How Kubernetes 1.34, the real server of the comparison, differs from the 1.37 that we simulate. */
 import type { Explanation } from './explanation.ts';
+import { DEVICES, NEWEST_DIFFERENCES } from './newest-differences.ts';
 
-/** Feature gates that 1.36 turns on by default, and 1.34 only on request. The real server gets them. */
+/** Feature gates that 1.37 turns on by default, and 1.34 only on request. The real server gets them. */
 export const LATER_GATES = [
   'ClearingNominatedNodeNameAfterBinding',
   'ContainerRestartRules',
@@ -14,7 +15,9 @@ export const LATER_GATES = [
   'EnvFiles',
   'HostnameOverride',
   'HPAConfigurableTolerance',
+  'HPAScaleToZero',
   'ImageVolume',
+  'MaxUnavailableStatefulSet',
   'MutableCSINodeAllocatableCount',
   'PodTopologyLabelsAdmission',
   'RelaxedServiceNameValidation',
@@ -22,9 +25,7 @@ export const LATER_GATES = [
   'StrictIPCIDRValidation',
 ];
 
-const DEVICES = /^(DeviceClass|ResourceClaim|ResourceClaimTemplate|ResourceSlice) /;
-
-/** Each reason says what 1.36 does, and names the function or the feature gate in its source. */
+/** Each reason says what 1.37 does, and names the function or the feature gate in its source. */
 export const VERSION_DIFFERENCES: readonly Explanation[] = [
   {
     reason:
@@ -115,10 +116,10 @@ export const VERSION_DIFFERENCES: readonly Explanation[] = [
     ours: /field is immutable for unsuspended job once set/,
   },
   {
-    reason: 'a missing maximum is required (validateHorizontalPodAutoscalerSpec)',
+    reason: 'a missing maximum is required (HorizontalPodAutoscalerSpec)',
     reword: [
       /Invalid spec\.maxReplicas: Invalid value: 0: must be greater than 0$/,
-      'Required spec.maxReplicas: Required value: must be set and greater than 0',
+      'Required spec.maxReplicas: Required value',
     ],
   },
   {
@@ -207,4 +208,5 @@ export const VERSION_DIFFERENCES: readonly Explanation[] = [
     where: /^ResourceClaim PUT .*base$/,
     real: /^FieldValue\w+ spec\.devices/,
   },
+  ...NEWEST_DIFFERENCES,
 ];

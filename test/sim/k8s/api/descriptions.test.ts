@@ -3,12 +3,12 @@ import { fieldDescription, typeDescription } from '../../../../src/sim/k8s/api/e
 import { mustTypeSchema } from '../../../../src/sim/k8s/api/schema.ts';
 
 describe('field descriptions', () => {
-  test('exist for every field of common types', () => {
+  test('exist for every field of common types whose feature is on', () => {
     const common = ['core.PodSpec', 'core.Container', 'core.Probe', 'core.ServiceSpec', 'apps.DeploymentSpec'];
     for (const typeName of [...common, 'core.EphemeralContainer', 'meta.ObjectMeta', 'core.PodCondition']) {
       expect(typeDescription(typeName), typeName).toBeDefined();
-      for (const { name } of mustTypeSchema(typeName).fields) {
-        if (name === 'selfLink') continue;
+      for (const { name, off } of mustTypeSchema(typeName).fields) {
+        if (name === 'selfLink' || off) continue;
         expect(fieldDescription(typeName, name), `${typeName}.${name}`).toBeDefined();
       }
     }

@@ -36,7 +36,7 @@ describe('admission policies', () => {
 
   it('of the validating kind require an action in their binding', () => {
     expect(complaints(group, 'ValidatingAdmissionPolicyBinding', { policyName: 'p' })).toEqual([
-      'spec.validationActions: Required value: at least one validation action is required',
+      'spec.validationActions: Required value',
     ]);
     expect(complaints(group, 'MutatingAdmissionPolicyBinding', { policyName: 'p' })).toEqual([]);
   });

@@ -161,7 +161,7 @@ describe('immutable fields', () => {
       roleRef,
     });
     expect(change(binding, (object) => ({ ...object, roleRef: { ...roleRef, name: 'other' } }))).toEqual([
-      'roleRef: Invalid value: {"APIGroup":"rbac.authorization.k8s.io","Kind":"Role","Name":"other"}: cannot change roleRef',
+      'roleRef: Invalid value: {"APIGroup":"rbac.authorization.k8s.io","Kind":"Role","Name":"other"}: field is immutable',
     ]);
   });
 
@@ -211,7 +211,7 @@ describe('immutable fields', () => {
     expect(error).toContain(
       '"Spec":{"Volumes":null,"InitContainers":null,"Containers":[{"Name":"j1","Image":"busybox","Command":null',
     );
-    expect(error).toMatch(/"SchedulingGroup":null\}\}: field is immutable$/);
+    expect(error).toMatch(/"EvictionResponders":null\}\}: field is immutable$/);
   });
 
   test('the claim templates of a stateful set', () => {
@@ -219,7 +219,9 @@ describe('immutable fields', () => {
     const spec = { serviceName: 'db', selector: { matchLabels: { a: 'b' } }, template };
     const set = stored({ apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'db' }, spec });
     expect(change(set, withSpec({ replicas: 3 }))).toEqual([]);
-    expect(change(set, withSpec({ serviceName: 'other' }))[0]).toMatch(/^spec: Forbidden: updates to statefulset spec/);
+    expect(change(set, withSpec({ serviceName: 'other' }))[0]).toBe(
+      'spec.serviceName: Invalid value: "other": field is immutable',
+    );
   });
 
   test('the spec of a claim, except its size once it is bound', () => {

@@ -97,7 +97,7 @@ describe('authorization', () => {
     expect(world.ask({ path: PODS }, JANE).status).toBe(403);
     world.post(`${RBAC}/namespaces/default/rolebindings`, binding('m', 'gone'));
     expect(message(world.ask({ path: PODS }, JANE))).toContain(
-      'in the namespace "default": RBAC: role.rbac.authorization.k8s.io "gone" not found',
+      'in the namespace "default": rbac: RBAC: role.rbac.authorization.k8s.io "gone" not found',
     );
     world.post(`${RBAC}/namespaces/default/roles`, {
       metadata: { name: 'gone' },

@@ -95,9 +95,11 @@ describe('RBAC', () => {
     bind('lost', 'cluster', 'one');
     bind('lost', 'namespace', 'two');
     const missing = (name: string) => `clusterrole.${GROUP} "${name}" not found`;
-    expect(access(world, 'lost', 'list pods other/')).toBe(`no: RBAC: ${missing('one')}\nNo policy matched.`);
+    expect(access(world, 'lost', 'list pods other/')).toBe(
+      `no: rbac: RBAC: ${missing('one')}\nabac: No policy matched.`,
+    );
     expect(access(world, 'lost', 'list pods default/')).toBe(
-      `no: RBAC: [${missing('one')}, ${missing('two')}]\nNo policy matched.`,
+      `no: rbac: RBAC: [${missing('one')}, ${missing('two')}]\nabac: No policy matched.`,
     );
   });
 });

@@ -83,6 +83,15 @@ describe('startup', () => {
     expect(world.get('/apis/apps/v1/deployments').status).toBe(200);
   });
 
+  it('starts, but does not serve a version that --runtime-config names and Kubernetes has removed', () => {
+    const world = createWorld([
+      ...FLAGS,
+      '--runtime-config=networking.k8s.io/v1beta1=true,storage.k8s.io/v1beta1=true',
+    ]);
+    expect(world.get('/apis/networking.k8s.io/v1beta1/servicecidrs').status).toBe(404);
+    expect(world.get('/apis/networking.k8s.io/v1/servicecidrs').status).toBe(200);
+  });
+
   it('serves only the groups that --runtime-config names beside api/all=false', () => {
     const only = '--runtime-config=api/all=false,v1=true,batch/v1=true';
     const world = createWorld([...FLAGS, only, '--enable-priority-and-fairness=false']);

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { access, CONTAINER, CORE, create, createNamespace, pod, worldWith } from './requests.ts';
 
 const NODE = 'system:node:a/system:nodes';
-const UNRELATED = "no: no relationship found between node 'a' and this object";
+const UNRELATED = "no: node: no relationship found between node 'a' and this object";
 
 const world = worldWith();
 const other = createNamespace(world, 'other');
@@ -97,37 +97,40 @@ describe('a node', () => {
   it.each([
     ['list secrets default/env-secret', 'yes'],
     ['watch configmaps default/env-map', 'yes'],
-    ['list secrets default/', 'no: No Object name found'],
-    ['list secrets', 'no: can only read namespaced object of this type'],
-    ['update secrets default/env-secret', 'no: can only read resources of this type'],
-    ['get secrets/status default/env-secret', 'no: cannot read subresource'],
+    ['list secrets default/', 'no: node: No Object name found'],
+    ['list secrets', 'no: node: can only read namespaced object of this type'],
+    ['update secrets default/env-secret', 'no: node: can only read resources of this type'],
+    ['get secrets/status default/env-secret', 'no: node: cannot read subresource'],
     ['update persistentvolumeclaims/status default/data', 'yes'],
     ['patch persistentvolumeclaims/status default/data', 'yes'],
     ['patch persistentvolumeclaims/status default/more', UNRELATED],
-    ['delete persistentvolumeclaims/status default/data', 'no: can only get/update/patch this type'],
-    ['update persistentvolumeclaims default/data', 'no: can only get individual resources of this type'],
-    ['get persistentvolumes/status disk', 'no: cannot get subresource'],
+    ['delete persistentvolumeclaims/status default/data', 'no: node: can only get/update/patch this type'],
+    ['update persistentvolumeclaims default/data', 'no: node: can only get individual resources of this type'],
+    ['get persistentvolumes/status disk', 'no: node: cannot get subresource'],
     ['create serviceaccounts/token default/bot', 'yes'],
     ['create serviceaccounts/token default/default', UNRELATED],
-    ['create serviceaccounts/token default/', 'no: can only create tokens for individual service accounts'],
-    ['get serviceaccounts/token default/bot', 'no: can only create tokens for individual service accounts'],
-    ['create serviceaccounts default/bot', 'no: can only create token subresource of serviceaccount'],
+    ['create serviceaccounts/token default/', 'no: node: can only create tokens for individual service accounts'],
+    ['get serviceaccounts/token default/bot', 'no: node: can only create tokens for individual service accounts'],
+    ['create serviceaccounts default/bot', 'no: node: can only create token subresource of serviceaccount'],
     [`update ${LEASES} kube-node-lease/a`, 'yes'],
     [`create ${LEASES} kube-node-lease/`, 'yes'],
-    [`update ${LEASES} kube-node-lease/b`, 'no: can only access node lease with the same name as the requesting node'],
-    [`get ${LEASES} default/a`, 'no: can only access leases in the "kube-node-lease" system namespace'],
-    [`list ${LEASES} kube-node-lease/`, 'no: can only get, create, update, patch, or delete a node lease'],
+    [
+      `update ${LEASES} kube-node-lease/b`,
+      'no: node: can only access node lease with the same name as the requesting node',
+    ],
+    [`get ${LEASES} default/a`, 'no: node: can only access leases in the "kube-node-lease" system namespace'],
+    [`list ${LEASES} kube-node-lease/`, 'no: node: can only get, create, update, patch, or delete a node lease'],
     [`patch ${CSI} a`, 'yes'],
     [`create ${CSI}`, 'yes'],
-    [`patch ${CSI} b`, 'no: can only access CSINode with the same name as the requesting node'],
-    [`get ${CSI}/status a`, 'no: cannot authorize CSINode subresources'],
-    [`watch ${CSI} a`, 'no: can only get, create, update, patch, or delete a CSINode'],
+    [`patch ${CSI} b`, 'no: node: can only access CSINode with the same name as the requesting node'],
+    [`get ${CSI}/status a`, 'no: node: cannot authorize CSINode subresources'],
+    [`watch ${CSI} a`, 'no: node: can only get, create, update, patch, or delete a CSINode'],
     [`create ${SLICES}`, 'yes'],
-    [`get ${SLICES}/status on-a`, 'no: cannot authorize ResourceSlice subresources'],
-    [`list ${SLICES}`, 'no: can only list/watch/deletecollection resourceslices with nodeName field selector'],
+    [`get ${SLICES}/status on-a`, 'no: node: cannot authorize ResourceSlice subresources'],
+    [`list ${SLICES}`, 'no: node: can only list/watch/deletecollection resourceslices with nodeName field selector'],
     ['get nodes a', 'yes'],
-    ['get nodes b', "no: node 'a' cannot read 'b', only its own Node object"],
-    ['list nodes', "no: node 'a' cannot read all nodes, only its own Node object"],
+    ['get nodes b', "no: node: node 'a' cannot read 'b', only its own Node object"],
+    ['list nodes', "no: node: node 'a' cannot read all nodes, only its own Node object"],
     ['delete nodes a', 'no'],
     ['update nodes/status a', 'yes'],
     ['patch nodes/status a', 'yes'],
@@ -141,7 +144,7 @@ describe('a node', () => {
     ['create pods/exec default/mine', 'no'],
     ['update pods default/mine', 'no'],
     ['watch pods default/mine', 'yes'],
-    ['list pods', 'no: can only list/watch pods with spec.nodeName field selector'],
+    ['list pods', 'no: node: can only list/watch pods with spec.nodeName field selector'],
     ['list services', 'yes'],
     ['list deployments.apps', 'no'],
     ['get /metrics', 'no'],
@@ -169,7 +172,7 @@ describe('a node', () => {
     expect(access(world, 'system:node:a', 'get nodes a')).toBe('no');
     expect(access(world, 'a/system:nodes', 'get nodes a')).toBe('no');
     expect(access(world, 'system:node:/system:nodes', 'list services')).toBe(
-      'no: unknown node for user "system:node:"',
+      'no: node: unknown node for user "system:node:"',
     );
   });
 });

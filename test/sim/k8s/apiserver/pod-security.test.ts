@@ -47,6 +47,8 @@ describe('a check', () => {
     ['procMount', 'baseline', 35, pod({ procMount: 'Unmasked' }, ownUsers)],
     ['runAsNonRoot != true', 'restricted', 35, pod({ runAsNonRoot: false }, ownUsers)],
     ['runAsUser=0', 'restricted', 35, pod({ runAsUser: 0 }, ownUsers)],
+    ['forbidden sysctls', 'baseline', 37, withSysctl('net.ipv4.tcp_notsent_lowat')],
+    ['forbidden sysctls', 'restricted', 37, withSysctl('net.ipv4.tcp_slow_start_after_idle')],
   ])('%s of %s allows more from v1.%i on', (reason, level, minor, spec) => {
     const versions = [`v1.${minor - 1}`, `v1.${minor}`, 'latest'];
     expect(versions.map((version) => reasons(spec, level, version))).toEqual([[reason], [], []]);

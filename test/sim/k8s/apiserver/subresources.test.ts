@@ -136,6 +136,8 @@ describe('a binding', () => {
     ['waiting', { metadata: { name: 'waiting', uid: 'old' } }, /^409 .*UID in precondition: old/],
     ['waiting', { target: { kind: 'Pod', name: 'a' } }, /target.kind: Unsupported value: "Pod"/],
     ['waiting', { target: {} }, /target.name: Required value/],
+    ['waiting', { target: { name: 'Node_1' } }, /target.name: Invalid value: "Node_1"/],
+    ['waiting', { metadata: { name: 'waiting', labels: { 'a b': '' } } }, /metadata.labels: Invalid value: "a b"/],
   ])('of the pod %s with %j is refused', (name, more, expected) => {
     expect(bind(name, more)).toMatch(expected);
   });

@@ -70,9 +70,8 @@ function validateObjectReference(errors: FieldError[], reference: Fields, field:
 
 function validateMetric(errors: FieldError[], metric: MetricSpec, field: string): void {
   const wanted = Object.hasOwn(SOURCES, metric.type) ? SOURCES[metric.type] : undefined;
-  const unknown = wanted === undefined ? [notSupported(`${field}.type`, metric.type ?? '', METRIC_TYPES)] : [];
   if (!metric.type) errors.push(required(`${field}.type`, 'must specify a metric source type'));
-  errors.push(...unknown);
+  if (wanted === undefined) errors.push(notSupported(`${field}.type`, metric.type ?? '', METRIC_TYPES));
   const present = Object.values(SOURCES).filter((source) => metric[source] !== undefined);
   const [first] = present;
   if (first !== undefined) {
@@ -81,8 +80,6 @@ function validateMetric(errors: FieldError[], metric: MetricSpec, field: string)
   }
   if (wanted !== undefined && !present.includes(wanted))
     errors.push(required(`${field}.${wanted}`, 'must populate information for the given metric source'));
-  // The real server reports this error twice.
-  errors.push(...unknown);
   for (const source of present.length > 1 ? present : [])
     if (source !== wanted)
       errors.push(forbiddenField(`${field}.${source}`, 'must populate the given metric source only'));

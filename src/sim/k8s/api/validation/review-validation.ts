@@ -15,24 +15,10 @@ import { internalObject } from './internal-form.ts';
 export function validateAccessReview({ kind, metadata, spec }: KubeObject, namespace: string): readonly FieldError[] {
   const errors: FieldError[] = [];
   const { resourceAttributes, nonResourceAttributes, user, groups } = record(spec);
-  const refuseUrl = (detail: string) =>
-    errors.push(
-      invalid(
-        'spec.nonResourceAttributes',
-        internalObject('authorization.NonResourceAttributes', nonResourceAttributes),
-        detail,
-      ),
-    );
-  if (resourceAttributes && nonResourceAttributes)
-    refuseUrl('cannot be specified in combination with resourceAttributes');
-  if (!resourceAttributes && !nonResourceAttributes)
-    errors.push(
-      invalid(
-        'spec.resourceAttributes',
-        null,
-        'exactly one of nonResourceAttributes or resourceAttributes must be specified',
-      ),
-    );
+  const shownUrl = internalObject('authorization.NonResourceAttributes', nonResourceAttributes);
+  const refuseUrl = (detail: string) => errors.push(invalid('spec.nonResourceAttributes', shownUrl, detail));
+  if (!resourceAttributes === !nonResourceAttributes)
+    errors.push(invalid('spec', shownUrl, 'exactly one of nonResourceAttributes or resourceAttributes must be specified'));
   if (!kind.startsWith('Self') && !user && list(groups).length === 0)
     errors.push(invalid('spec.user', '', 'at least one of user or group must be specified'));
   const attributes = record(resourceAttributes);

@@ -58,6 +58,11 @@ export function ignoresFailures({ spec }: AdmissionPolicy): boolean {
   return spec?.failurePolicy === 'Ignore';
 }
 
+/** An object can outlive its namespace, if somebody has removed the namespace's finalizer. */
+export function isNamespaceGone({ server, kind, namespace }: Admission): boolean {
+  return kind.namespaced && cached(server.me, '/registry/namespaces', namespace) === undefined;
+}
+
 function invocationsOf(
   admission: Admission,
   policy: AdmissionPolicy,
@@ -65,6 +70,12 @@ function invocationsOf(
   object: KubeObject | undefined,
 ): readonly (Invocation | PolicyProblem)[] {
   const { matchConstraints, paramKind } = policy.spec ?? {};
+  const { namespaceSelector, ...others } = matchConstraints ?? {};
+  const needsNamespace = namespaceSelector?.matchLabels ?? namespaceSelector?.matchExpressions;
+  if (needsNamespace && isNamespaceGone(admission) && matchedBy(others, admission, object) !== undefined) {
+    const message = `failed to configure policy: namespaces "${admission.namespace}" not found`;
+    return [{ policy, binding: undefined, message }];
+  }
   const version = matchedBy(matchConstraints, admission, object);
   if (version === undefined) return [];
   const { apiVersion = '', kind: name = '' } = paramKind ?? {};

@@ -2,12 +2,19 @@
  * ValidatingAdmissionPolicies: CEL rules evaluated by the API server itself.
  * @source staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/validating/{dispatcher,validator}.go
  */
+import { notFound } from '../../api/status.ts';
 import type { KubeObject, Status } from '../../api/types.ts';
 import type { Validation } from '../../api/validation/admission-policy.ts';
 import { warn } from '../request.ts';
 import { celVariables, conditionsHold, evaluated, type Variables, withOwnVariables } from './admission-conditions.ts';
 import { type Admission, annotate, forbid } from './admission-plugin.ts';
-import { type Invocation, ignoresFailures, invocationsFor, type PolicyProblem } from './policy-bindings.ts';
+import {
+  type Invocation,
+  ignoresFailures,
+  invocationsFor,
+  isNamespaceGone,
+  type PolicyProblem,
+} from './policy-bindings.ts';
 import { reviewOf } from './reviewed-request.ts';
 
 /** A validation that is false or cannot be evaluated. */
@@ -28,6 +35,8 @@ const MAX_ANNOTATION_LENGTH = 10 * 1024;
 export function validatingPolicies(admission: Admission, object: KubeObject | undefined): Status | undefined {
   const found = invocationsFor(admission, 'validating', object);
   if (found.length === 0) return undefined;
+  if (isNamespaceGone(admission) && found.some((each) => !('message' in each)))
+    return notFound({ group: '', resource: 'namespaces' }, admission.namespace);
   const annotations: Annotations = new Map();
   const [denial] = found.flatMap((each) => ('message' in each ? each : run(admission, each, object, annotations)));
   for (const [key, values] of annotations) annotate(admission, key, [...values].join(', '));

@@ -18,7 +18,7 @@ export function authorize(me: ApiServer, attributes: Attributes): Decision {
   for (const mode of me.options.authorizationModes) {
     const decision = byMode(me, mode, attributes);
     if (decision.allowed) return decision;
-    if (decision.reason !== '') reasons.push(decision.reason);
+    if (decision.reason !== '') reasons.push(`${mode.toLowerCase()}: ${decision.reason}`);
   }
   return { allowed: false, reason: reasons.join('\n') };
 }

@@ -143,8 +143,9 @@ function lease(node: string, { verb, name, namespace }: Attributes): Decision {
 }
 
 function csiNode(node: string, { verb, name, subresource }: Attributes): Decision {
-  if (!OWN_OBJECT_VERBS.includes(verb)) return deny('can only get, create, update, patch, or delete a CSINode');
+  if (subresource === 'status') return deny('CSINode status access requires CSIVolumeHealth feature');
   if (subresource !== '') return deny('cannot authorize CSINode subresources');
+  if (!OWN_OBJECT_VERBS.includes(verb)) return deny('can only get, create, update, patch, or delete a CSINode');
   if (verb !== 'create' && name !== node)
     return deny('can only access CSINode with the same name as the requesting node');
   return ALLOWED;

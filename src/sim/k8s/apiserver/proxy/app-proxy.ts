@@ -105,10 +105,10 @@ function serviceAddress(
   port: string,
 ): string | undefined {
   const service = serviceOf(server.me, namespace, name);
-  if (service === undefined) return refuse(request, notFound({ group: '', resource: 'services' }, name));
-  const { ports = [] } = service.spec;
+  const ports = service?.spec.ports ?? [];
   // Without a port, only a port without a name is found, even if the Service has no other.
   const isNumber = /^\d+$/.test(port);
+  if (service === undefined && isNumber) return refuse(request, notFound({ group: '', resource: 'services' }, name));
   const wanted = ports.find((one) => (isNumber ? one.port === Number(port) : (one.name ?? '') === port));
   if (wanted === undefined && isNumber)
     return refuse(request, serviceUnavailable(`no service port ${port} found for service "${name}"`));

@@ -3,7 +3,7 @@
  * @source staging/src/k8s.io/apiserver/pkg/registry/rest/{create,update}.go
  */
 import { formatTime } from '../../../lib/time/time.ts';
-import type { FieldError } from '../../api/field-error.ts';
+import { type FieldError, fieldErrorText } from '../../api/field-error.ts';
 import type { Kind } from '../../api/kind.ts';
 import { invalidObject } from '../../api/status.ts';
 import type { KubeObject, Status } from '../../api/types.ts';
@@ -35,6 +35,7 @@ export function prepare(server: Server, request: ApiRequest, kind: Kind, change:
     if (!me.options.allowPrivileged && subresource !== 'status')
       errors = [...errors, ...privilegedContainers(kind, prepared.object, old)];
     if (errors.length === 0) return prepared;
+    if (kind.custom === undefined && !EXTENSION_GROUPS.includes(kind.group)) errors = withoutRepeats(errors);
     return { object, refused: invalidObject(kind, (old ?? prepared.object).metadata.name, errors) };
   };
   if (operation === 'CREATE')
@@ -62,6 +63,13 @@ export function prepare(server: Server, request: ApiRequest, kind: Kind, change:
       );
     }
   }
+}
+
+/** Other built-in kinds pass through declarative validation, which reports each error once. */
+const EXTENSION_GROUPS = ['apiextensions.k8s.io', 'apiregistration.k8s.io'];
+
+function withoutRepeats(errors: readonly FieldError[]): readonly FieldError[] {
+  return [...new Map(errors.map((error) => [fieldErrorText(error), error])).values()];
 }
 
 /** The server sets the requesting user in a CertificateSigningRequest, so that nobody can request in another's name. */

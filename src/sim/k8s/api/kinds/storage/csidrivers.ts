@@ -1,4 +1,5 @@
 import { withFields } from '../../../../lib/map-same.ts';
+import { semanticEqual } from '../../equal.ts';
 import { duplicate, type FieldError, invalid, notSupported } from '../../field-error.ts';
 import { defineKind, specChanged } from '../../kind.ts';
 import { validateImmutable } from '../../metadata.ts';
@@ -14,6 +15,7 @@ export interface CSIDriver extends KubeObject {
     readonly requiresRepublish?: boolean;
     readonly fsGroupPolicy?: string;
     readonly seLinuxMount?: boolean;
+    readonly preventPodSchedulingIfMissing?: boolean;
     readonly serviceAccountTokenInSecrets?: boolean;
     readonly tokenRequests?: readonly { readonly audience?: string; readonly expirationSeconds?: number }[];
     readonly volumeLifecycleModes?: readonly string[];
@@ -41,6 +43,7 @@ export const csidrivers = defineKind<CSIDriver>({
           (spec.volumeLifecycleModes?.length ?? 0) > 0 ? (spec.volumeLifecycleModes ?? []) : PERSISTENT,
         requiresRepublish: spec.requiresRepublish ?? false,
         seLinuxMount: spec.seLinuxMount ?? false,
+        preventPodSchedulingIfMissing: spec.preventPodSchedulingIfMissing ?? false,
       }),
     });
   },
@@ -88,6 +91,10 @@ export const csidrivers = defineKind<CSIDriver>({
     validateImmutable(errors, modes, before, 'spec.volumeLifecycleModes');
     return errors;
   },
+  warnings({ spec = {} }, old) {
+    const hasNewTokens = spec.tokenRequests !== undefined && !semanticEqual(spec.tokenRequests, old?.spec?.tokenRequests);
+    return hasNewTokens && spec.serviceAccountTokenInSecrets === undefined ? [TOKENS_IN_ATTRIBUTES] : [];
+  },
   columns: columns('Name,?AttachRequired,?PodInfoOnMount,?StorageCapacity,TokenRequests,?RequiresRepublish,Modes,Age'),
   row: (driver, nowMs) => [
     driver.metadata.name,
@@ -101,6 +108,8 @@ export const csidrivers = defineKind<CSIDriver>({
   ],
 });
 
+const TOKENS_IN_ATTRIBUTES =
+  'spec.serviceAccountTokenInSecrets is unset; if supported by this CSI driver, set to true to prevent possible logging of tokens in volume attributes';
 const GROUP_POLICIES = ['File', 'None', 'ReadWriteOnceWithFSType'];
 const MODES = ['Persistent', 'Ephemeral'];
 const PERSISTENT: readonly string[] = ['Persistent'];
