@@ -46,7 +46,7 @@ export function refused(document: YamlDocument, error: string, object = document
   // The line shows the value, which the API server repeats as JSON or as a structure of Go.
   const cause = message.replace(/^.*"STDIN": |^error: |Invalid value: [\w.&]*[[{].*[\]}]: |; if you choose to.*/g, '');
   const refusal: TrialSentence = (words) => words.refused(object, excerpt(cause, MAX_MESSAGE));
-  if (!/is immutable|updates (may not|to statefulset)/.test(cause)) return onLine(document, index, refusal);
+  if (!/is immutable|updates may not/.test(cause)) return onLine(document, index, refusal);
   return onLine(document, index, refusal, (words) => words.immutable(object, document.file));
 }
 

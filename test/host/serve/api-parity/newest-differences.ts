@@ -158,14 +158,18 @@ export const NEWEST_DIFFERENCES: readonly Explanation[] = [
     ours: /^(metadata\.)?generation = /,
   },
   {
-    reason: 'a driver has one more default, and a warning for its tokens (VolumeLimitScaling, CSIServiceAccountTokenSecrets)',
+    reason:
+      'a driver has one more default, and a warning for its tokens (VolumeLimitScaling, CSIServiceAccountTokenSecrets)',
     where: /^CSIDriver /,
     ours: /^spec\.preventPodSchedulingIfMissing = false$|^warning .*serviceAccountTokenInSecrets is unset/,
   },
   {
     reason: 'a review needs exactly one kind of attributes (ValidateSubjectAccessReviewSpec)',
     blur: (line) =>
-      line.replace(/spec(\.\w+Attributes)?: Invalid value: (.*): (exactly one of nonRes|cannot be specified in comb).*/, 'spec: $2'),
+      line.replace(
+        /spec(\.\w+Attributes)?: Invalid value: (.*): (exactly one of nonRes|cannot be specified in comb).*/,
+        'spec: $2',
+      ),
   },
   {
     reason: "a resize compares a container's claims with the old ones (dropCPUMemoryResourcesFromContainer)",
@@ -173,6 +177,17 @@ export const NEWEST_DIFFERENCES: readonly Explanation[] = [
     body: /"claims":/,
     real: /only cpu and memory resources (for init or sidecar containers )?are mutable$/,
     ours: /only cpu and memory resources (for init or sidecar containers )?are mutable$/,
+  },
+  {
+    reason: 'the limits of a level of another type are validated too (PriorityLevelConfigurationSpec)',
+    ifInvalid: true,
+    ours: /limitResponse\.queuing: Required value$/,
+  },
+  { reason: 'an apply is called a patch (applyPatcher)', reword: [/^error decoding YAML/, 'error decoding patch'] },
+  {
+    reason: 'the refusal of too many evictions has a cause (checkAndDecrement)',
+    where: /\/eviction$/,
+    ours: /^causes\[0\]\.(reason = "DisruptionBudget"|message = .*too many pending evictions)/,
   },
   { reason: 'a CSINode has a status (CSINodeStatus)', where: /^CSINode /, ours: /^status = / },
   {

@@ -239,7 +239,7 @@ describe('authorization', () => {
     const world = createWorld();
     const node = 'system:node:node-1/system:nodes';
     expect(message(world.ask({ path: '/api/v1/namespaces/default/secrets' }, node))).toBe(
-      'secrets is forbidden: User "system:node:node-1" cannot list resource "secrets" in API group "" in the namespace "default": No Object name found',
+      'secrets is forbidden: User "system:node:node-1" cannot list resource "secrets" in API group "" in the namespace "default": node: No Object name found',
     );
     world.post('/api/v1/nodes', { metadata: { name: 'node-2' } });
     expect(

@@ -123,7 +123,7 @@ describe('a node', () => {
     [`patch ${CSI} a`, 'yes'],
     [`create ${CSI}`, 'yes'],
     [`patch ${CSI} b`, 'no: node: can only access CSINode with the same name as the requesting node'],
-    [`get ${CSI}/status a`, 'no: node: cannot authorize CSINode subresources'],
+    [`get ${CSI}/status a`, 'no: node: CSINode status access requires CSIVolumeHealth feature'],
     [`watch ${CSI} a`, 'no: node: can only get, create, update, patch, or delete a CSINode'],
     [`create ${SLICES}`, 'yes'],
     [`get ${SLICES}/status on-a`, 'no: node: cannot authorize ResourceSlice subresources'],

@@ -82,7 +82,7 @@ describe('a CertificateSigningRequest', () => {
     expect(message(world.patch(path, { status: status('Denied') }))).toContain(
       'may not remove a condition of type "Approved"',
     );
-    expect(message(world.patch(path, { status: status('Approved', 'Denied') }))).toContain('mutually exclusive');
+    expect(message(world.patch(path, { status: status('Approved', 'Denied') }))).toContain('at most one of');
   });
 
   it('cannot be approved through its status, nor be signed without the right to', () => {
@@ -125,10 +125,10 @@ it('a pod keeps its QoS class, and its status needs valid addresses', () => {
   );
 });
 
-it('empty pod-level resources make a pod BestEffort', () => {
+it('with empty pod-level resources, the containers decide the class of a pod', () => {
   const spec = { resources: {}, containers: [{ name: 'c', image: 'nginx', resources: { requests: { cpu: '1' } } }] };
   const { body } = world.post(`${CORE}/pods`, { metadata: { name: 'empty' }, spec });
-  expect(body).toHaveProperty('status.qosClass', 'BestEffort');
+  expect(body).toHaveProperty('status.qosClass', 'Burstable');
 });
 
 describe('workloads', () => {
@@ -147,10 +147,11 @@ describe('workloads', () => {
     expect(create('7').body).toMatchObject({ metadata: { annotations: { [key]: '7' } } });
   });
 
-  it('the finalizers of a Scale need a domain', () => {
+  it('the finalizers of a Scale are ignored', () => {
     world.post(`${APPS}/deployments`, { metadata: { name: 'web' }, spec });
     const scale = { metadata: { name: 'web', finalizers: ['hold'] }, spec: { replicas: 2 } };
-    expect(message(world.put(`${APPS}/deployments/web/scale`, scale))).toContain('neither a standard finalizer name');
+    expect(world.put(`${APPS}/deployments/web/scale`, scale).status).toBe(200);
+    expect(world.get(`${APPS}/deployments/web`).body).not.toHaveProperty('metadata.finalizers');
   });
 
   it('only a dry run creates an object with a resourceVersion', () => {

@@ -18,7 +18,9 @@ export function validateAccessReview({ kind, metadata, spec }: KubeObject, names
   const shownUrl = internalObject('authorization.NonResourceAttributes', nonResourceAttributes);
   const refuseUrl = (detail: string) => errors.push(invalid('spec.nonResourceAttributes', shownUrl, detail));
   if (!resourceAttributes === !nonResourceAttributes)
-    errors.push(invalid('spec', shownUrl, 'exactly one of nonResourceAttributes or resourceAttributes must be specified'));
+    errors.push(
+      invalid('spec', shownUrl, 'exactly one of nonResourceAttributes or resourceAttributes must be specified'),
+    );
   if (!kind.startsWith('Self') && !user && list(groups).length === 0)
     errors.push(invalid('spec.user', '', 'at least one of user or group must be specified'));
   const attributes = record(resourceAttributes);

@@ -70,9 +70,10 @@ function invocationsOf(
   object: KubeObject | undefined,
 ): readonly (Invocation | PolicyProblem)[] {
   const { matchConstraints, paramKind } = policy.spec ?? {};
-  const { namespaceSelector, ...others } = matchConstraints ?? {};
+  const { namespaceSelector } = matchConstraints ?? {};
+  const anywhere = { ...matchConstraints, namespaceSelector: {} };
   const needsNamespace = namespaceSelector?.matchLabels ?? namespaceSelector?.matchExpressions;
-  if (needsNamespace && isNamespaceGone(admission) && matchedBy(others, admission, object) !== undefined) {
+  if (needsNamespace && isNamespaceGone(admission) && matchedBy(anywhere, admission, object) !== undefined) {
     const message = `failed to configure policy: namespaces "${admission.namespace}" not found`;
     return [{ policy, binding: undefined, message }];
   }

@@ -92,7 +92,8 @@ export const csidrivers = defineKind<CSIDriver>({
     return errors;
   },
   warnings({ spec = {} }, old) {
-    const hasNewTokens = spec.tokenRequests !== undefined && !semanticEqual(spec.tokenRequests, old?.spec?.tokenRequests);
+    const hasNewTokens =
+      spec.tokenRequests !== undefined && !semanticEqual(spec.tokenRequests, old?.spec?.tokenRequests);
     return hasNewTokens && spec.serviceAccountTokenInSecrets === undefined ? [TOKENS_IN_ATTRIBUTES] : [];
   },
   columns: columns('Name,?AttachRequired,?PodInfoOnMount,?StorageCapacity,TokenRequests,?RequiresRepublish,Modes,Age'),
