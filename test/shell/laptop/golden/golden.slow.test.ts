@@ -5,7 +5,7 @@ import { inOrder } from '../../../support/in-order.ts';
 import { openLaptop, shownAnswer, typeRecorded } from './laptop.ts';
 import { recordedCommands } from './recording.ts';
 
-/** Minimum percentage of commands whose output must be identical. */
+/** Minimum percentage of commands whose output must be identical, of those that no later release has changed. */
 const REACHED = 95;
 
 /** Id of a command (`03-errors:1349`) or of a whole recording → why our output differs. */
@@ -26,6 +26,7 @@ describe('prints the same as the recorded control plane', () => {
   });
 
   it(`at least ${REACHED} % of the time`, () => {
-    expect((100 * compared.length) / commands.length).toBeGreaterThanOrEqual(REACHED);
+    const current = commands.filter(({ id }) => !exceptions.get(id)?.startsWith('since '));
+    expect((100 * compared.length) / current.length).toBeGreaterThanOrEqual(REACHED);
   });
 });
