@@ -527,7 +527,7 @@ export const STEPS: Readonly<Record<string, readonly Step[]>> = {
       ),
     ),
     differs(NEWER_RESIZE, says('"limits":{"cpu":"400m"', resize('plain:pods/own', own('400m')))),
-    differs(NEWER_RESIZE, says('pod-level resources cannot be removed', resize('plain:pods/own', { resources: null }))),
+    differs(NEWER_RESIZE, says('"limits":{"cpu":"400m"', resize('plain:pods/own', { resources: null }))),
   ],
   'PodTopologyLabels and PodResizeValidator': [
     says('"topology.kubernetes.io/zone":"a"', pod('plain', 'n', { ...cpu('1'), nodeName: 'n' })),

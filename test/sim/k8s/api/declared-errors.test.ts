@@ -10,7 +10,7 @@ const manifest = (apiVersion: string, kind: string, fields: object) => ({ apiVer
 type Manifest = ReturnType<typeof manifest>;
 
 function stored(given: Manifest, patch: object = {}) {
-  const kind = mustKindOf({ ...given, metadata: { name: 'a' } });
+  const kind = mustKindOf(given);
   const metadata = { name: 'a', resourceVersion: '1', ...(kind.namespaced && { namespace: 'n' }) };
   const decoded = decodeObject(kind.schema, applyMergePatch({ ...given, metadata }, patch));
   if (!decoded.ok) throw new Error(decoded.error);
