@@ -44,6 +44,7 @@ import {
   autoscalingTable,
   batchTable,
   nodeTable,
+  podGroupTable,
   policyTable,
   schedulingTable,
 } from './schema/workload-tables.ts';
@@ -114,6 +115,7 @@ const TABLES: Readonly<Record<string, string>> = {
   meta: metaTable,
   apps: appsTable,
   batch: batchTable,
+  podgroup: podGroupTable,
   autoscaling: autoscalingTable,
   policy: policyTable,
   scheduling: schedulingTable,

@@ -5,7 +5,7 @@
 
 import { record } from '../../../lib/fields.ts';
 import { type FieldError, forbiddenField, invalid, notSupported, required } from '../field-error.ts';
-import { pushComplaints } from '../metadata.ts';
+import { pushComplaints, validateNonNegative } from '../metadata.ts';
 import { isDnsLabel, isPathSegmentName } from '../names.ts';
 import { mustParseQuantity } from '../quantity.ts';
 import type { HorizontalPodAutoscaler, MetricSpec, MetricTarget, ScalingRules } from '../types.ts';
@@ -29,11 +29,6 @@ const MAX_PERIOD_SECONDS = 1800;
 export function validateAutoscaler({ spec }: HorizontalPodAutoscaler): readonly FieldError[] {
   const errors: FieldError[] = [];
   const { minReplicas, maxReplicas = 0, scaleTargetRef } = spec;
-  if (minReplicas !== undefined && minReplicas < 1) {
-    errors.push(invalid('spec.minReplicas', minReplicas, 'must be greater than or equal to 1'));
-  }
-  if (maxReplicas === 0) errors.push(required('spec.maxReplicas', 'must be set and greater than 0'));
-  else if (maxReplicas < 0) errors.push(invalid('spec.maxReplicas', maxReplicas, 'must be greater than or equal to 1'));
   if (minReplicas !== undefined && maxReplicas < minReplicas) {
     errors.push(invalid('spec.maxReplicas', maxReplicas, 'must be greater than or equal to `minReplicas`'));
   }
@@ -55,6 +50,16 @@ export function validateAutoscaler({ spec }: HorizontalPodAutoscaler): readonly 
   return errors;
 }
 
+export function validateAutoscalerStatus({ status }: HorizontalPodAutoscaler): readonly FieldError[] {
+  const errors: FieldError[] = [];
+  status?.conditions?.forEach(({ observedGeneration }, i) => {
+    validateNonNegative(errors, observedGeneration, `status.conditions[${i}].observedGeneration`);
+  });
+  validateNonNegative(errors, status?.currentReplicas, 'status.currentReplicas');
+  validateNonNegative(errors, status?.desiredReplicas, 'status.desiredReplicas');
+  return errors;
+}
+
 function validateObjectReference(errors: FieldError[], reference: Fields, field: string, needsGroup: boolean): void {
   for (const name of ['kind', 'name']) validateRequired(errors, reference[name], `${field}.${name}`, isPathSegmentName);
   const apiVersion = textIn(reference['apiVersion']);
@@ -65,9 +70,8 @@ function validateObjectReference(errors: FieldError[], reference: Fields, field:
 
 function validateMetric(errors: FieldError[], metric: MetricSpec, field: string): void {
   const wanted = Object.hasOwn(SOURCES, metric.type) ? SOURCES[metric.type] : undefined;
-  const unknown = wanted === undefined ? [notSupported(`${field}.type`, metric.type ?? '', METRIC_TYPES)] : [];
   if (!metric.type) errors.push(required(`${field}.type`, 'must specify a metric source type'));
-  errors.push(...unknown);
+  if (wanted === undefined) errors.push(notSupported(`${field}.type`, metric.type ?? '', METRIC_TYPES));
   const present = Object.values(SOURCES).filter((source) => metric[source] !== undefined);
   const [first] = present;
   if (first !== undefined) {
@@ -76,8 +80,6 @@ function validateMetric(errors: FieldError[], metric: MetricSpec, field: string)
   }
   if (wanted !== undefined && !present.includes(wanted))
     errors.push(required(`${field}.${wanted}`, 'must populate information for the given metric source'));
-  // The real server reports this error twice.
-  errors.push(...unknown);
   for (const source of present.length > 1 ? present : [])
     if (source !== wanted)
       errors.push(forbiddenField(`${field}.${source}`, 'must populate the given metric source only'));

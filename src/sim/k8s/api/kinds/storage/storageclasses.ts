@@ -3,7 +3,7 @@ import { DEFAULT_STORAGE_CLASS_ANNOTATIONS, newestDefault } from '../../default-
 import { deepEqual } from '../../equal.ts';
 import { duplicate, type FieldError, invalid, notSupported, required } from '../../field-error.ts';
 import { defineKind } from '../../kind.ts';
-import { immutableFields, pushComplaints } from '../../metadata.ts';
+import { pushComplaints } from '../../metadata.ts';
 import { isQualifiedName } from '../../names.ts';
 import { age, columns } from '../../table.ts';
 import type { StorageClass } from '../../types.ts';
@@ -57,7 +57,6 @@ export const storageclasses = defineKind<StorageClass>({
     return errors;
   },
   warnings: classWarnings,
-  validateUpdate: immutableFields('parameters', 'provisioner', 'reclaimPolicy', 'volumeBindingMode'),
   columns: columns('Name,Provisioner,ReclaimPolicy,VolumeBindingMode,AllowVolumeExpansion,Age'),
   row: (storageClass, nowMs) => [
     storageClass.metadata.name,
