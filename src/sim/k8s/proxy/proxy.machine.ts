@@ -21,8 +21,8 @@ import {
 import type { Change } from '../client/informer.ts';
 import { klog, klogValue } from '../client/klog.ts';
 import { hostLinks } from '../client/netlink.ts';
-import { imageTagOf, programVersion } from '../client/settings/program-version.ts';
 import { createSeriesRecorder, recordSeriesEvent } from '../client/series-recorder.ts';
+import { imageTagOf, programVersion } from '../client/settings/program-version.ts';
 import { reportUnsimulated } from '../client/settings/unsimulated.ts';
 import { readConfiguration } from './configuration.ts';
 import { configOf, nodeIpsOf } from './derive-node-config.ts';

@@ -34,7 +34,10 @@ const NEWER: readonly Mask[] = [
   [/(\| 3\.7\.0 \|) 3\.7\.0 \| SIZE \| SIZE \| \d+% \| SIZE \|(.*)\| \| false \|$/gm, '| VERSION | SIZE |$2|'],
   [/ STORAGE VERSION \| DB SIZE \| IN USE \| PERCENTAGE NOT IN USE \| QUOTA \|/g, ' DB SIZE |'],
   [/ DOWNGRADE TARGET VERSION \| DOWNGRADE ENABLED \|| HASH REVISION \|/g, ''],
-  [/,"storageVersion":"3\.7\.0","dbSizeQuota": N,"downgradeInfo":\{\}|,"hash_revision":\d+|,"version":"3\.7\.0"(?=\})/g, ''],
+  [
+    /,"storageVersion":"3\.7\.0","dbSizeQuota": N,"downgradeInfo":\{\}|,"hash_revision":\d+|,"version":"3\.7\.0"(?=\})/g,
+    '',
+  ],
   [/^"(StorageVersion|DBSizeInUse|DBSizeQuota|Downgrade\w+|HashRevision)" .*\n/gm, ''],
   [/^(\S+:\d+, HASH), \d+$/gm, '$1'],
   [/^(\| \S+:\d+ \| HASH \|) \d+ \|$/gm, '$1'],

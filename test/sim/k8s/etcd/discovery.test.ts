@@ -21,13 +21,12 @@ function withSize(size: string | undefined): EtcdWorld {
 function join(world: EtcdWorld, number: number, flags = service(), tag = ''): void {
   const [name, url] = [`infra${number}`, `http://10.0.1.${number}:2380`];
   if (!world.kernel.state.hosts.has(name)) addHost(world.kernel.state, name, `10.0.1.${number}`);
-  world.launch(name, [
+  world.launch(
+    name,
+    ['etcd', `--name=${name}`, `--listen-peer-urls=${url}`, `--initial-advertise-peer-urls=${url}`, ...flags],
     'etcd',
-    `--name=${name}`,
-    `--listen-peer-urls=${url}`,
-    `--initial-advertise-peer-urls=${url}`,
-    ...flags,
-  ], 'etcd', tag);
+    tag,
+  );
   world.run(0.5);
 }
 

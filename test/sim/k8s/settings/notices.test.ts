@@ -1,9 +1,10 @@
 /** Gives each component all its settings that are not simulated, and expects the terminal to name every one. */
-import { isKnownTo, KUBERNETES_VERSION } from '../../../../src/sim/lib/versions/releases.ts';
+
 import { expect, test } from 'vitest';
 import { parseEtcdFlags } from '../../../../src/sim/k8s/etcd/start/flags.ts';
 import type { Support } from '../../../../src/sim/lib/flags/support.ts';
 import type { JsonObject } from '../../../../src/sim/lib/is-record.ts';
+import { isKnownTo, KUBERNETES_VERSION } from '../../../../src/sim/lib/versions/releases.ts';
 import { COMPONENT_TABLES } from '../../../rules/support/component-tables.ts';
 import { openLaptop, say } from '../../../shell/laptop/transcript.ts';
 import { sampleText, withSample, withVerdict } from './samples.ts';
@@ -62,7 +63,9 @@ test.each([
 });
 
 test('feature gates', async () => {
-  const gates = withVerdict(table('Feature gates'), 'notSimulated').filter(({ names }) => isKnownTo(KUBERNETES_VERSION, names[0]!));
+  const gates = withVerdict(table('Feature gates'), 'notSimulated').filter(({ names }) =>
+    isKnownTo(KUBERNETES_VERSION, names[0]!),
+  );
   const words = gates.map(({ names, default: usual }) => `${names[0]}=${usual !== 'true'}`);
   const wanted = gates.map(({ names }) => `feature gate ${names[0]}`).sort();
   expect(await noticed(`timeout 1 kubelet --feature-gates=${words.join()}`)).toEqual(wanted);

@@ -57,6 +57,8 @@ export function proposeDelete(server: Server, request: ApiRequest, kind: Kind): 
   const options = deleteOptions(request);
   const wrong = unreadableOptions(request) ?? wrongOptions(options);
   if (wrong !== undefined) return refuse(request, wrong);
+  if (options.ignoreStoreReadErrorWithClusterBreakingPotential === true)
+    return refuse(request, notSimulated('the forced deletion of an object that cannot be read'));
   const key = storageKey(kind, attributes.namespace, attributes.name);
   const old = existingOf(server, request, kind, key);
   const resource = { group: kind.group, resource: kind.plural };
