@@ -12,7 +12,7 @@ teaches:
   terms: [rollout]
 needs:
   commands: [kubectl get, kubectl exec, kubectl logs, kubectl -l]
-  terms: [Deployment, ReplicaSet, pod, image, container, kubectl]
+  terms: [manifest, Deployment, ReplicaSet, pod, image, container, kubectl]
 world:
   cluster: |
     workers: 1

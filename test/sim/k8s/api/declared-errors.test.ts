@@ -47,7 +47,7 @@ test('every marker is on a field that exists', () => {
   const unknown = Object.entries(FIELD_MARKERS).flatMap(([type, markers]) =>
     Object.keys(markers).flatMap((name) => (typeSchema(type)?.byName.has(name) ? [] : `${type}.${name}`)),
   );
-  expect(unknown.filter((name) => !name.includes('DeviceTaintRule'))).toEqual([]);
+  expect(unknown).toEqual([]);
 });
 
 describe('declared errors follow those of the kind', () => {

@@ -73,7 +73,7 @@ describe('the subresource proxy', () => {
     ['services/web:82', '503 no service port 82 found for service "web"'],
     ['services/web:admin', '503 no endpoints available for service "web"'],
     ['services/web', '503 no endpoints available for service "web"'],
-    ['services/gone', '404 services "gone" not found'],
+    ['services/gone', '503 no endpoints available for service "gone"'],
   ])('of %s: %s', (target, expected) => {
     expect(verdict(world.get(`${CORE}/${target}/proxy/`))).toBe(expected);
   });

@@ -113,6 +113,8 @@ describe('an eviction', () => {
     expect(evict('gone', { deleteOptions: { ignoreStoreReadErrorWithClusterBreakingPotential: true } })).toContain(
       'can not be set for pod eviction',
     );
+    const forced = { ignoreStoreReadErrorWithClusterBreakingPotential: true };
+    expect(world.delete(`${PODS}/gone`, forced).status).toBe(501);
     expect(world.put(`${PODS}/gone/eviction`, {}).status).toBe(405);
   });
 });
