@@ -83,7 +83,9 @@ export function whyWorkload(context: Investigation, object: KubeObject): Finding
     // Failed pods stay in the list after others have taken their place.
     const matters = (pod: Pod) => !isSuperseded(context, pod, object) && (ready < wanted || isMissed(context, pod));
     const current = pods.filter((pod) => pod.status?.phase !== 'Failed' || matters(pod));
-    const older = new Set(current.filter((pod) => isSuperseded(context, pod, object)));
+    // Of pods with the same cause only the first is named, and that should be one that is meant to stay.
+    const isLeaving = (pod: Pod) => pod.metadata.deletionTimestamp !== undefined || isSuperseded(context, pod, object);
+    const older = new Set(current.filter(isLeaving));
     const newestFirst = [...current.filter((pod) => !older.has(pod)), ...older];
     const causes = distinct(examineEach(newestFirst, (pod) => whyPod(context, pod)));
     const updated = status.updatedReplicas ?? status.updatedNumberScheduled ?? 0;
