@@ -207,7 +207,7 @@ export const COMMANDS: readonly DocumentedLine[] = [
   { line: 'k8s-descompuesto verify press-enter --seeds 0', status: 2 },
 
   { line: "k8s-descompuesto shell --cluster single -c 'kubectl get nodes; exit 3'", status: 3, prints: 'text' },
-  { line: 'echo kubectl alpha | k8s-descompuesto shell --cluster=single -', status: 64 },
+  { line: 'echo kubectl kuberc view | k8s-descompuesto shell --cluster=single -', status: 64 },
   { line: 'k8s-descompuesto shell --cluster single --seed 7 script.sh', status: 4, prints: 'text' },
   {
     line: 'echo "kubectl get nodes -o name" | k8s-descompuesto shell --cluster cluster.yaml | grep -c node/',

@@ -37,6 +37,8 @@ const PATIENCE_MS = 50_000;
 
 /** UIDs, and the hashes of templates, which change with the version. */
 const RANDOM_NAMES = /\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b|(?<="web-)\w+/g;
+const PREEMPTING =
+  /( no new claims to deallocate,)? preemption: (found a potential placement|not eligible due to a terminating pod).*/;
 
 const contentTypeOf = ({ method }: Step) => (method === 'PATCH' ? 'application/merge-patch+json' : 'application/json');
 
@@ -93,9 +95,10 @@ function summaryOf(body: unknown, about: string | undefined): string {
     .filter((event) => text(event, 'involvedObject', 'name') === about)
     .filter(({ type, reason }) => type === 'Warning' && reason !== 'FailedScheduling')
     .map((event) => line(event, 'reason', 'message'));
-  const conditions = objects(body, 'status', 'conditions').map((one) =>
-    line(one, 'type', 'status', 'reason', 'message'),
-  );
+  // The real programs are older than a claim's condition `Unused`, and than the message that names the node of a preemption.
+  const conditions = objects(body, 'status', 'conditions')
+    .filter(({ type }) => type !== 'Unused')
+    .map((one) => line(one, 'type', 'status', 'reason', 'message').replace(PREEMPTING, ''));
   const state = [line(at(body, 'spec'), 'nodeName'), line(at(body, 'status'), 'phase', 'nominatedNodeName', 'message')];
   return [...state, ...new Set([...warnings, ...conditions].sort())].filter(Boolean).join('\n');
 }
@@ -166,7 +169,10 @@ it.each(SCHEDULER_ERRORS)('kube-scheduler refuses to start: %s', async (expected
   const ours = errorIn(plane.log('scheduler').join('\n')).replace(OUR_KUBECONFIG, kubeconfig);
   expect(ours).toContain(expected);
   if (real === undefined) return;
-  const theirs = await realError('kube-scheduler', [`--config=${fileWith('config', config)}`]);
+  const theirs = await realError('kube-scheduler', [
+    `--config=${fileWith('config', config)}`,
+    '--feature-gates=StorageCapacityScoring=true',
+  ]);
   // The real scheduler is older than the fix of this path.
   expect(ours).toBe(theirs.replaceAll('scoringStrategy.shape', 'scoringStrategy.requestedToCapacityRatio.shape'));
 });

@@ -110,10 +110,10 @@ describe('JSON over HTTP', () => {
   });
 
   it('reports a downgrade in progress', async () => {
-    const begun = await curl('/v3/maintenance/downgrade', { action: 'ENABLE', version: '3.5.0' });
-    expect(JSON.parse(begun.text)).toMatchObject({ version: expect.stringContaining('3.6') });
+    const begun = await curl('/v3/maintenance/downgrade', { action: 'ENABLE', version: '3.6.0' });
+    expect(JSON.parse(begun.text)).toMatchObject({ version: expect.stringContaining('3.7') });
     const { downgradeInfo } = JSON.parse((await curl('/v3/maintenance/status', {})).text);
-    expect(downgradeInfo).toEqual({ enabled: true, targetVersion: '3.5.0' });
+    expect(downgradeInfo).toEqual({ enabled: true, targetVersion: '3.6.0' });
     expect((await curl('/v3/maintenance/downgrade', { action: 'CANCEL' })).status).toBe(200);
   });
 
@@ -134,9 +134,9 @@ describe('JSON over HTTP', () => {
   it('serves health, version and metrics', async () => {
     expect((await curl('/health')).text).toBe('{"health":"true","reason":""}');
     expect(JSON.parse((await curl('/version')).text)).toEqual({
-      etcdserver: '3.6.8',
-      etcdcluster: '3.6.0',
-      storage: '3.6.0',
+      etcdserver: '3.7.0',
+      etcdcluster: '3.7.0',
+      storage: '3.7.0',
     });
     expect((await curl('/metrics')).text).toContain('\netcd_server_has_leader 1\n');
   });

@@ -10,11 +10,12 @@ import { createNodePlatform } from '../../../src/host/nodejs/platform.ts';
 import { enter } from '../../../src/lessons/start/prepare.ts';
 import { openSession } from '../../../src/shell/laptop/sessions/open-session.ts';
 import { sessionFromText } from '../../../src/shell/laptop/sessions/session-text.ts';
+import { withRelease } from '../../../src/shell/laptop/sessions/unrecorded-release.ts';
 import type { Session, World } from '../../../src/sim/cluster/world.ts';
 
 const { brotli } = createNodePlatform({});
 const bytes = (name: string) => readFileSync(join(import.meta.dirname, name));
-const session = (name: string) => JSON.parse(String(gunzipSync(bytes(name)))) as Session;
+const session = (name: string) => withRelease(JSON.parse(String(gunzipSync(bytes(name)))) as Session);
 const run = async (world: World, script: string) => (await enter(world).shell.runScript(script)).stdout;
 
 async function expectWhole(saved: Session) {

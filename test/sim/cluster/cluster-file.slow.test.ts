@@ -100,7 +100,10 @@ it.each([
   ['flags: {etcd: {heartbeat-interval: "0"}}', /etcd on cp-1 keeps exiting.*--heartbeat-interval must be >0/],
   ['flags: {kubelet: {nope: 1}}', /the kubelet on cp-1 keeps exiting.*unknown flag: --nope/],
   ['capacity: {worker: {memory: 50Mi}}', /the kubelet on node-1 has not registered.*allocatable.memory/],
-  ['addons: {kubeProxy: false}', /the pod kube-system\/coredns-\S+ is not ready.*Plugins not ready/],
+  [
+    'addons: {kubeProxy: false}',
+    /the pod kube-system\/coredns-\S+ is not ready.*(Plugins not ready|10\.96\.0\.1:443: i\/o timeout)/,
+  ],
 ])('a cluster with %s names the component that fails', async (fields, message) => {
   await expect(bootedWorld(read(`workers: 1\n${fields}`).spec, 1)).rejects.toMatchObject({
     status: 2,

@@ -66,6 +66,12 @@ const OTHERWISE: readonly (readonly [RegExp, string])[] = [
   [/^Suspend: (.*\n)(Time Zone: .*\n)?/gm, 'SUSPEND $1'],
   [/^(Service Name|Pod Management Policy| +MaxUnavailable): .*\n/gm, ''],
   [/^Persistent Volume Claim Retention Policy:\n( .*\n)+/gm, ''],
+  // The recording is of 1.36, which lacks four kinds with their roles.
+  [/\bv1\.3[67]\.\d\b|(?<=[mM]inor": ")3\d/g, 'RELEASE'],
+  [
+    /^[^{\n]*(cluster-?trust-?bundle|podcertificaterequest|devicetaintrule|storagemigration|storage-version-migrator).*\n/gm,
+    '',
+  ],
   [/"gitCommit": "[^"]*"/g, '"gitCommit": "COMMIT"'],
   [/^.*\bservice-ca-cert-publisher .*\n/gm, ''],
   [/^ *"\/readyz\/etcd(-readiness)?",\n/gm, ''],

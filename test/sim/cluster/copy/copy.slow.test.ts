@@ -66,7 +66,8 @@ describe('the copy of a managed cluster', () => {
       expect(copy).toMatchObject({
         metadata: { labels: metadata.labels },
         status: {
-          capacity: status?.capacity,
+          // The kubelet reports the dump's 20959212Ki as a plain number.
+          capacity: { ...status?.capacity, 'ephemeral-storage': '21462233088' },
           allocatable: status?.allocatable,
           daemonEndpoints: { kubeletEndpoint: { Port: 10_250 } },
         },

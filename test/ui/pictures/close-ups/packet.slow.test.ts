@@ -60,7 +60,7 @@ test("the user's packet is replayed, and stays lit while the same pod goes on ca
     '10.96.0.80:80 to KUBE-SERVICES',
     '10.96.0.80:80 to KUBE-SVC',
     '10.96.0.80:80 to DNAT',
-    '10.244.1.2:80 to d624s',
+    '10.244.1.2:80 to zh6xt',
     'HTTP 200 to visitor',
   ]);
   expect(new Set(stills().map((still) => drawn(still.picture))).size).toBe(6);
@@ -69,7 +69,7 @@ test("the user's packet is replayed, and stays lit while the same pod goes on ca
   expect(picture().way?.request).toEqual(request);
   expect(look()).toBe(`
 visitor ━▸ 10.96.0.80:80  ● HTTP 200      iptables of node-3, written 32 s ago
-┗▸ KUBE-SERVICES    ┏━ 1/2  DNAT 10.244.1.2:80 ━▸ ● d624s   ■■■■■
+┗▸ KUBE-SERVICES    ┏━ 1/2  DNAT 10.244.1.2:80 ━▸ ● zh6xt   ■■■■■
    ┗▸ KUBE-SVC web ━┻─ rest DNAT 10.244.2.2:80 ─▸ ● dmsw2   ■■■■■
 
 kube-proxy ● running                         by these odds, each pod gets 50 %
@@ -83,9 +83,9 @@ test('a node port keeps its leftover rules while kube-proxy is stopped', VARIATI
   await type(stopProxy, 5);
   await type(deletePod, 8);
   expect(sentences()).toEqual([
-    'd624s is being deleted, but its rule still sends it connections.',
-    'd624s does not listen, yet a rule still leads to it.',
-    'The EndpointSlice no longer lists d624s as ready.',
+    'zh6xt is being deleted, but its rule still sends it connections.',
+    'zh6xt does not listen, yet a rule still leads to it.',
+    'The EndpointSlice no longer lists zh6xt as ready.',
     'w72tw has an address, but gets no rule until it is Ready.',
     'The EndpointSlice marks w72tw as ready.',
     'A request takes the stale rule, and fails.',
@@ -134,7 +134,7 @@ test('the policy Local drops packets on a node without a pod', async () => {
     │ ╰───┳────────────────────╯  ┏━━━━━━━━━━ ✗ DROP                     │
     │ ╭───┻────────────────────╮  ┃           the caller gets no answer  │
     │ │      KUBE-EXT web      │  ┃                                      │  ╭ node-1 ──────────────────╮
-    │ ╰───┆────────────────────╯  ┃                     10.244.1.2:80    │  │ ● d624s   not local      │
+    │ ╰───┆────────────────────╯  ┃                     10.244.1.2:80    │  │ ● zh6xt   not local      │
     │ ╭───┆─ filter ───────────╮  ┃                                      │  ╰──────────────────────────╯
     │ │ KUBE-EXTERNAL-SERVICES ┣━━┛                                      │  ╭ node-2 ──────────────────╮
     │ ╰────────────────────────╯                        10.244.2.2:80    │  │ ● dmsw2   not local      │
@@ -144,7 +144,7 @@ test('the policy Local drops packets on a node without a pod', async () => {
   `);
   expect(look()).toBe(`
 laptop ━▸ cp-1:30080  ✗ dropped              iptables of cp-1, written 3 s ago
-┗▸ KUBE-NODEPORTS                   not local 10.244.1.2:80    ● d624s
+┗▸ KUBE-NODEPORTS                   not local 10.244.1.2:80    ● zh6xt
  ┗▸ KUBE-EXT web                    not local 10.244.2.2:80    ● dmsw2
 ⋯ filter KUBE-EXTERNAL-SERVICES ━━▸ ✗ DROP  the caller gets no answer
 kube-proxy ● running                          policy Local, and no pod on cp-1
@@ -155,7 +155,7 @@ test('the switch of kube-proxy follows a typed patch, and takes it back', VARIAT
   const { control, picture, press, sentences, type } = open('service/web', 'pod/visitor');
   await type(stopProxy, 5);
   expect(control('kube-proxy')).toMatchObject({ isOn: false });
-  await press('d624s', 8);
+  await press('zh6xt', 8);
   await press('web', 8);
   await press('node-2', 1);
   expect(`\n${drawn(picture(), 110, 24)}`).toMatchInlineSnapshot(`

@@ -3,6 +3,7 @@
  * @source etcd:etcdctl/ctlv3/ctl.go, etcd:pkg/cobrautl/error.go
  */
 import { versionLines } from '../../../../sim/k8s/api/protocols/etcd-version.ts';
+import { unsimulatedUse } from '../../../../sim/lib/flags/idle-flags.ts';
 import { type CommandIo, notSimulated } from '../../context/command.ts';
 import { INTERRUPTED } from '../../terminals/ctrl-c.ts';
 import { CANCELED, openClient } from './client.ts';
@@ -21,7 +22,6 @@ import { hexFields } from './print.ts';
 import { commandHelp, commandUsage, globalOptions, groupHelp } from './usage.ts';
 
 const NOT_SIMULATED = ['completion'];
-const NOT_SIMULATED_FLAGS = ['stream', 'auth-jwt-token'];
 
 export function etcdctlReadsStdin(args: readonly string[]): boolean {
   const { name, rest } = findCommand(args);
@@ -64,8 +64,8 @@ export async function runEtcdctl(args: readonly string[], io: CommandIo): Promis
       io.stdout(`${versionLines('etcdctl').join('\n')}\n`);
       return 0;
     }
-    const absent = NOT_SIMULATED_FLAGS.find((flag) => options.has(flag));
-    if (absent !== undefined) return notSimulated(io, `etcdctl ${name} --${absent}`);
+    const absent = unsimulatedUse(ETCDCTL_IDLE_FLAGS, name, options.used);
+    if (absent !== undefined) return notSimulated(io, `etcdctl ${absent}`);
     io.stderr(options.notices('etcdctl', name, ETCDCTL_IDLE_FLAGS));
     const isHex = options.is('hex') && options.text('write-out') === 'fields';
     const shown = isHex ? { ...io, stdout: (text: string) => io.stdout(hexFields(text)) } : io;

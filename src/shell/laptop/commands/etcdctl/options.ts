@@ -76,9 +76,15 @@ export const GLOBAL_FLAGS: readonly FlagSpec[] = [
 
 export const ETCDCTL_IDLE_FLAGS: IdleFlags = {
   '': {
-    harmless: { 'they only matter with discovery by DNS': '--discovery-srv-name --insecure-discovery' },
+    harmless: {
+      'they only matter with discovery by DNS': '--discovery-srv-name --insecure-discovery',
+      'a request waits for its connection until the command times out, and no connection needs pings':
+        '--dial-timeout --keepalive-time --keepalive-timeout',
+    },
     ignored: '--debug --discovery-srv --insecure-transport --max-recv-bytes --max-request-bytes',
+    notSimulated: '--auth-jwt-token',
   },
+  get: { notSimulated: '--stream' },
   del: { harmless: { 'it only turns off a warning': '--range' } },
   'make-mirror': { ignored: '--dest-insecure-transport' },
 };
@@ -128,10 +134,14 @@ export class EtcdctlOptions {
     return this.given.has(name);
   }
 
-  /** Names the ignored flags that have another value than their default. */
+  /** The flags that have another value than their default. */
+  get used(): string[] {
+    return this.specs.filter(({ name, fallback }) => this.text(name) !== fallback).map(({ name }) => name);
+  }
+
+  /** Names those of them that are ignored. */
   notices(tool: string, command: string, table: IdleFlags): string {
-    const used = this.specs.filter(({ name, fallback }) => this.text(name) !== fallback).map(({ name }) => name);
-    return noticesOfUse(table, tool, command, used);
+    return noticesOfUse(table, tool, command, this.used);
   }
 
   number(name: string): number {
