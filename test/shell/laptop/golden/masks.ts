@@ -66,12 +66,7 @@ const OTHERWISE: readonly (readonly [RegExp, string])[] = [
   [/^Suspend: (.*\n)(Time Zone: .*\n)?/gm, 'SUSPEND $1'],
   [/^(Service Name|Pod Management Policy| +MaxUnavailable): .*\n/gm, ''],
   [/^Persistent Volume Claim Retention Policy:\n( .*\n)+/gm, ''],
-  // The recording is of 1.36, which lacks four kinds with their roles.
   [/\bv1\.3[67]\.\d\b|(?<=[mM]inor": ")3\d/g, 'RELEASE'],
-  [
-    /^[^{\n]*(cluster-?trust-?bundle|podcertificaterequest|devicetaintrule|storagemigration|storage-version-migrator).*\n/gm,
-    '',
-  ],
   [/"gitCommit": "[^"]*"/g, '"gitCommit": "COMMIT"'],
   [/^.*\bservice-ca-cert-publisher .*\n/gm, ''],
   [/^ *"\/readyz\/etcd(-readiness)?",\n/gm, ''],
@@ -79,7 +74,12 @@ const OTHERWISE: readonly (readonly [RegExp, string])[] = [
   [/apiserver-[a-z2-7]{26}_?/g, 'apiserver-ID '],
 ];
 
-export function mask(text: string): string {
+/** The lines about four kinds and their roles, which the recording of 1.36 lacks. */
+const NEWER_KINDS =
+  /^[^{\n]*(cluster-?trust-?bundle|podcertificaterequest|devicetaintrule|storagemigration|storage-version-migrator).*\n/gm;
+
+export function mask(whole: string): string {
+  const text = whole.replace(NEWER_KINDS, '');
   const told = PRETENDED.reduce((so, pattern) => so.replace(pattern, ''), text);
   const masked = [...OTHERWISE, ...MASKS].reduce((so, [pattern, word]) => so.replace(pattern, word), told);
   if (masked === text) return text;

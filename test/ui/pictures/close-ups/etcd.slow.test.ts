@@ -42,17 +42,17 @@ test('a write goes through the leader to a majority', async () => {
   expect(film()).toMatchInlineSnapshot(`
     "
     cp-1 gets the write, but only the leader may add to the log. [client → cp-1: write]
-    cp-1 forwards it. cp-3 adds entry 412, which does not count yet. [cp-1 → cp-3: write]
-    cp-2 copies the entry, and will confirm it once it is on disk. [cp-3 → cp-2: 412 k]
-    The leader knows that 2 of 3 have it, a majority, and commits it. [cp-2 → cp-3: I have 412]
+    cp-1 forwards it. cp-3 adds entry 424, which does not count yet. [cp-1 → cp-3: write]
+    cp-1 copies the entry, and will confirm it once it is on disk. [cp-3 → cp-1: 424 k]
+    The leader knows that 2 of 3 have it, a majority, and commits it. [cp-1 → cp-3: I have 424]
     cp-1 applies the entry, and only now answers the client. [cp-1 → client: OK]
-    The leader has passed the commit on: 3 of 3 know that it counts. [cp-3 → cp-1 cp-2: commit 412]
+    The leader has passed the commit on: 3 of 3 know that it counts. [cp-3 → cp-1 cp-2: commit 424]
 
-    etcd · term 2        407 408 409 410 411 412 …415┃      3 connected, 2 needed
+    etcd · term 2        419 420 421 422 423 424 …427┃      3 connected, 2 needed
     ● cp-1 follower       ■   ■   ■   ■   ■   ■  ▪▪▪ ┃      ◂╮ copies the log
     ● cp-2 follower       ■   ■   ■   ■   ■   ■  ▪▪▪ ┃      ◂┤ copies the log
     ★ cp-3 leader         ■   ■   ■   ■   ■   ■  ▪▪▪ ┃      ─╯ sends its log
-    ■ 412 put k · committed, on 3 of 3
+    ■ 424 put k · committed, on 3 of 3
     "
   `);
 });
@@ -79,11 +79,11 @@ test('the leader loses power, then a second member, and one returns', async () =
     cp-1 wins with 2 of 3 votes, and opens term 3 in the log. [cp-1 → cp-2: heartbeat]
     2 of 3 is a majority: etcd takes writes, with no member to spare. [cp-1 → cp-2: heartbeat]
 
-    etcd · term 3        409 410 411 412  ⋯  414 …417┃      2 connected, 2 needed
+    etcd · term 3        421 422 423 424  ⋯  426 …429┃      2 connected, 2 needed
     ★ cp-1 leader         ■   ■   ■   ■   ▪   ■  ▪▪▪ ┃      ─╮ sends its log
     ● cp-2 follower       ■   ■   ■   ■   ▪   ■  ▪▪▪ ┃      ◂┤ copies the log
     ✗ cp-3 no power       ■   ■   ■   ■   ▪   ·  ··· ┃      ✗╯ 4 entries behind
-    ■ 412 put configmaps/default/hello · committed, on 3 of 3
+    ■ 424 put configmaps/default/hello · committed, on 3 of 3
     "
   `);
   await type(`fault inject power ${named('follower')}`, 5);
@@ -94,11 +94,11 @@ test('the leader loses power, then a second member, and one returns', async () =
     cp-1 asks who would vote for it, but reaches no majority. [cp-1 ✗ cp-2 cp-3: pre-vote?]
     1 of 3 is no majority: nobody can lead, and nothing is written. [cp-1 ✗ cp-2 cp-3: pre-vote?]
 
-    etcd · term 3        409 410 411 412  ⋯  414 …417┃418   1 connected, 2 needed
+    etcd · term 3        421 422 423 424  ⋯  426 …429┃430   1 connected, 2 needed
     ◐ cp-1 pre-candidate  ■   ■   ■   ■   ▪   ■  ▪▪▪ ┃ □    ─╮ 1 vote, needs 2
     ✗ cp-2 no power       ■   ■   ■   ■   ▪   ■  ▪▪▪ ┃ ·    ✗┤ does not answer
     ✗ cp-3 no power       ■   ■   ■   ■   ▪   ·  ··· ┃ ·    ✗╯ 4 entries behind
-    ■ 412 put configmaps/default/hello             ✗ No majority, so no new writes
+    ■ 424 put configmaps/default/hello             ✗ No majority, so no new writes
     "
   `);
   await type(`fault heal power ${first}`);
@@ -118,7 +118,7 @@ test('the timers run down without heartbeats, and the shortest one calls the ele
     "
                                    ╭────────────────────────────────────╮
                                    │ ◐ cp-1 pre-candidate · term 2      │
-                   ╭╌╌╌✗╌╌╌╌╌╌╌╌╌╌╌┤     ■407 ■408 ■409 ■410 ■411 ┃     ├───────────────╮
+                   ╭╌╌╌✗╌╌╌╌╌╌╌╌╌╌╌┤     ■419 ■420 ■421 ■422 ■423 ┃     ├───────────────╮
                    ┆               │ asks for pre-votes                 │               │
                    ┆               ╰──────── timer ░░░░░░░░░░░░ 0.00 s ─╯               │
                    ┆                                                                    │
@@ -127,7 +127,7 @@ test('the timers run down without heartbeats, and the shortest one calls the ele
                    ┆                                                                    │
     ╭──────────────┴─────────────────────╮                        ╭─────────────────────┴──────────────╮
     │ ✗ cp-3 no power · term 2           │                        │ ● cp-2 follower · term 2           │
-    │     ■407 ■408 ■409 ■410 ■411 ┃     ├╌╌╌╌╌╌╌╌╌╌╌✗╌╌╌╌╌╌╌╌╌╌╌╌┤     ■407 ■408 ■409 ■410 ■411 ┃     │
+    │     ■419 ■420 ■421 ■422 ■423 ┃     ├╌╌╌╌╌╌╌╌╌╌╌✗╌╌╌╌╌╌╌╌╌╌╌╌┤     ■419 ■420 ■421 ■422 ■423 ┃     │
     │ does not answer                    │                        │ no heartbeat                       │
     ╰────────────────────────────────────╯                        ╰──────── timer ███░░░░░░░░░ 0.37 s ─╯
                                          ●●┃○ 2 connected, 2 needed
@@ -170,11 +170,11 @@ test('the entry of a leader behind a firewall is replaced', VARIATION, async () 
   await type(`${drop(old, 'INPUT')}; ${drop(old, 'OUTPUT')}; ssh ${old} etcdctl put año 1`);
   expect(`\n${drawn(picture())}\n`).toMatchInlineSnapshot(`
     "
-    etcd · term 3        407 408 409 410 411 412 …419┃      2 connected, 2 needed
+    etcd · term 3        419 420 421 422 423 424 …431┃      2 connected, 2 needed
     ★ cp-1 leader         ■   ■   ■   ■   ■   ■  ▪▪▪ ┃      ─╮ sends its log
     ● cp-2 follower       ■   ■   ■   ■   ■   ■  ▪▪▪ ┃      ◂┤ copies the log
     ◐ cp-3 pre-candidate  ■   ■   ■   ■   ■   ✗  ✗·· ┃      ✗╯ cut off
-    ✗ 412 put año · never committed
+    ✗ 424 put año · never committed
     "
   `);
   await type(`${drop(old, 'INPUT', '-D')}; ${drop(old, 'OUTPUT', '-D')}`);
@@ -257,11 +257,11 @@ test('the revisions show a compaction, and the clients that a restore has left a
   expect(kinds().slice(-2)).toEqual(['kept', 'ahead']);
   expect(`\n${drawn(picture())}\n`).toMatchInlineSnapshot(`
     "
-    revisions                ━━━━━━ kept ━━━━━━ 268 now ╌╌╌╌ not reached ╌╌╌╌ 449
+    revisions                ━━━━━━ kept ━━━━━━ 281 now ╌╌╌╌ not reached ╌╌╌╌ 462
     your watch               ● from 60
-    kube-controller-manager ─────────────────────────── ▲ has seen 449
-    kube-proxy ×2           ─────────────────────────── ▲ has seen 449
-    kube-scheduler          ─────────────────────────── ▲ has seen 449 +2
+    kube-controller-manager ─────────────────────────── ▲ has seen 462
+    kube-proxy ×2           ─────────────────────────── ▲ has seen 462
+    kube-scheduler          ─────────────────────────── ▲ has seen 462 +2
     "
   `);
   expectToFit(picture('es'));

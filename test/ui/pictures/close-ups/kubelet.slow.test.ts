@@ -58,7 +58,7 @@ describe('a pod', () => {
       "kubelet on node-3  volumes sandbox network image init start probes
       crash              ✓ ───── ✓ ───── ✓ ───── ✓ ─── · ── ✗ exit 3 · 1 restart
                         CrashLoopBackOff 10 s: again in 4 s ╯
-      web-…-624sl        ✓ ───── ✓ ───── ✓ ───── ✓ ─── · ── ✓ ─── ● Ready
+      web-…-h6xt6        ✓ ───── ✓ ───── ✓ ───── ✓ ─── · ── ✓ ─── ● Ready
       Lease renewed 2 s ago ─▸ node Ready                                     +1 pod"
     `);
     expect(replay(cluster)).toMatchInlineSnapshot(`
@@ -83,8 +83,8 @@ describe('a pod', () => {
     expect(replay(cluster)).toMatchInlineSnapshot(`
       "The container's process ends (exit 137). [exit 137: containerd → kubelet]
       The kubelet starts a new container in the same pod. [StartContainer: kubelet → containerd]
-      web-…-66kjj runs, and waits for its readiness probe. [readiness?: kubelet → web-…-66kjj]
-      web-…-66kjj has passed every station and is Ready. [Ready: kubelet → API server]"
+      web-…-sd7cp runs, and waits for its readiness probe. [readiness?: kubelet → web-…-sd7cp]
+      web-…-sd7cp has passed every station and is Ready. [Ready: kubelet → API server]"
     `);
   });
 
@@ -163,12 +163,12 @@ test('the controls stop the kubelet and a container, while the API still says Ru
     │                        │  │                  ╰╌╌╌╌╌╌╌╌╌╌╌╌╌╯                     ╰─────────────╯ │
     │                        │  │                                                                      │
     │                        │  │ volumes    sandbox    network    image    init    start    probes    │
-    │ web-…-66kjj            │  │    ✓ ━━━━━━━━ ✓ ━━━━━━━━ ✓ ━━━━━━━ ✓ ━━━━━ · ━━━━━━ ✗ ╌╌╌╌╌╌ ○       │
-    │ ▲ 1/1 Running          │  │ web-…-66kjj  ✗ exit 0                                                │
+    │ web-…-sd7cp            │  │    ✓ ━━━━━━━━ ✓ ━━━━━━━━ ✓ ━━━━━━━ ✓ ━━━━━ · ━━━━━━ ✗ ╌╌╌╌╌╌ ○       │
+    │ ▲ 1/1 Running          │  │ web-…-sd7cp  ✗ exit 0                                                │
     │                        │  │ the API still says Running · nobody restarts it                      │
     │                        │  │                                                                      │
-    │ kube-proxy-22jbm       │  │    ✓ ━━━━━━━━ ✓ ━━━━━━━━ ✓ ━━━━━━━ ✓ ━━━━━ · ━━━━━━ ● ╌╌╌╌╌╌ ○       │
-    │ ● 1/1 Running          │  │ kube-proxy-22jbm  ● still running                                    │
+    │ kube-proxy-qmplk       │  │    ✓ ━━━━━━━━ ✓ ━━━━━━━━ ✓ ━━━━━━━ ✓ ━━━━━ · ━━━━━━ ● ╌╌╌╌╌╌ ○       │
+    │ ● 1/1 Running          │  │ kube-proxy-qmplk  ● still running                                    │
     │                        │  │ nobody probes it, and nobody would restart it                        │
     │                        │  │                                                                      │
     │                        │  │                                                                      │
@@ -188,12 +188,12 @@ test('the controls stop the kubelet and a container, while the API still says Ru
     │                        │  ┆                  ╰╌╌╌╌╌╌╌╌╌╌╌╌╌╯                     ╰╌╌╌╌╌╌╌╌╌╌╌╌╌╯ ┆
     │                        │  ┆                                                                      ┆
     │                        │  ┆ volúmenes    sandbox    red    imagen    init    arranque    probes  ┆
-    │ web-…-66kjj            │  ┆     ⊘ ╌╌╌╌╌╌╌╌╌ ✗ ╌╌╌╌╌╌ ○ ╌╌╌╌╌ ○ ╌╌╌╌╌╌ ○ ╌╌╌╌╌╌╌ ○ ╌╌╌╌╌╌╌╌ ○     ┆
-    │ ▲ 1/1 Running          │  ┆ web-…-66kjj  ✗ no corre nada · 1 reinicio                            ┆
+    │ web-…-sd7cp            │  ┆     ⊘ ╌╌╌╌╌╌╌╌╌ ✗ ╌╌╌╌╌╌ ○ ╌╌╌╌╌ ○ ╌╌╌╌╌╌ ○ ╌╌╌╌╌╌╌ ○ ╌╌╌╌╌╌╌╌ ○     ┆
+    │ ▲ 1/1 Running          │  ┆ web-…-sd7cp  ✗ no corre nada · 1 reinicio                            ┆
     │                        │  ┆ la API aún dice Running                                              ┆
     │                        │  ┆                                                                      ┆
-    │ kube-proxy-22jbm       │  ┆     ⊘ ╌╌╌╌╌╌╌╌╌ ✗ ╌╌╌╌╌╌ ○ ╌╌╌╌╌ ○ ╌╌╌╌╌╌ ○ ╌╌╌╌╌╌╌ ○ ╌╌╌╌╌╌╌╌ ○     ┆
-    │ ▲ 1/1 Running          │  ┆ kube-proxy-22jbm  ✗ no corre nada                                    ┆
+    │ kube-proxy-qmplk       │  ┆     ⊘ ╌╌╌╌╌╌╌╌╌ ✗ ╌╌╌╌╌╌ ○ ╌╌╌╌╌ ○ ╌╌╌╌╌╌ ○ ╌╌╌╌╌╌╌ ○ ╌╌╌╌╌╌╌╌ ○     ┆
+    │ ▲ 1/1 Running          │  ┆ kube-proxy-qmplk  ✗ no corre nada                                    ┆
     │                        │  ┆ la API aún dice Running                                              ┆
     │                        │  ┆                                                                      ┆
     │                        │  ┆                                                                      ┆
@@ -221,16 +221,16 @@ test('without its kubelet, a pod runs on after its eviction, and stays dead once
   await cluster.type('ssh node-1 systemctl stop kubelet', 70);
   expect(replay(cluster)).toMatchInlineSnapshot(`
     "The kubelet on node-1 is down: nobody starts or restarts pods. [pod specs: API server ✗ kubelet]
-    web-…-66kjj runs on: a container needs no kubelet. [Running: containerd ✗ kubelet]
+    web-…-sd7cp runs on: a container needs no kubelet. [Running: containerd ✗ kubelet]
     The Lease is the node's heartbeat, and it is no longer renewed. [Lease: kubelet ✗ API server]
     Without a heartbeat, the controller manager marks the node NotReady. [NotReady: controller manager → node-1]
     A NoExecute taint evicts each pod when its toleration runs out. [NoExecute: API server → node-1]"
   `);
   expect(look(cluster)).toMatchInlineSnapshot(`
     "kubelet on node-1  volumes sandbox network image init start probes
-    web-…-66kjj        ✓ ───── ✓ ───── ✓ ───── ✓ ─── · ── ● still running
+    web-…-sd7cp        ✓ ───── ✓ ───── ✓ ───── ✓ ─── · ── ● still running
                     tolerates the taint: evicted in 284 s ╯
-    kube-proxy-22jbm   ✓ ───── ✓ ───── ✓ ───── ✓ ─── · ── ● still running
+    kube-proxy-qmplk   ✓ ───── ✓ ───── ✓ ───── ✓ ─── · ── ● still running
     ✗ kubelet stopped  Lease 74 s old ─▸ NotReady ─▸ NoExecute taint"
   `);
   await cluster.type('sleep 300');
@@ -240,7 +240,7 @@ test('without its kubelet, a pod runs on after its eviction, and stays dead once
     "kubelet on node-1  volumes sandbox network image init start probes
     late               ⊘ not begun
                        ╰ tolerates the taint: evicted in 295 s
-    web-…-66kjj        ✓ ───── ✓ ───── ✓ ───── ✓ ─── · ── ✗ exit 137
+    web-…-sd7cp        ✓ ───── ✓ ───── ✓ ───── ✓ ─── · ── ✗ exit 137
     ✗ kubelet stopped  Lease 379 s old ─▸ NotReady ─▸ NoExecute taint       +1 pod"
   `);
 });

@@ -137,7 +137,7 @@ test('the policy Local drops packets on a node without a pod', async () => {
     │ ╰───┆────────────────────╯  ┃                     10.244.1.2:80    │  │ ● zh6xt   not local      │
     │ ╭───┆─ filter ───────────╮  ┃                                      │  ╰──────────────────────────╯
     │ │ KUBE-EXTERNAL-SERVICES ┣━━┛                                      │  ╭ node-2 ──────────────────╮
-    │ ╰────────────────────────╯                        10.244.2.2:80    │  │ ● dmsw2   not local      │
+    │ ╰────────────────────────╯                        10.244.2.2:80    │  │ ● fc4t5   not local      │
     │                                                                    │  ╰──────────────────────────╯
     ╰─ kernel · iptables of cp-1, written 3 s ago ───────────────────────╯
       policy Local, and no pod on cp-1"
@@ -171,13 +171,13 @@ test('the switch of kube-proxy follows a typed patch, and takes it back', VARIAT
     │ ╭───┻────────────────────╮  ┏━━━━━━━━━━━━━━━━ 1/2  DNAT 10.244.1.2:80 ━━━━━━━━━▸┆ ◌ no pod  stale rule ✗✗✗ ┆
     │ │     KUBE-SERVICES      │  ┃                                            │      ╰╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╯
     │ ╰───┳────────────────────╯  ┃                                            │      ╭ node-2 ✗ ╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╮
-    │     ┃                       ┣──────────────── rest DNAT 10.244.2.2:80 ─────────▸┆ ✗ dmsw2   node is off ■■ ┆
+    │     ┃                       ┣──────────────── rest DNAT 10.244.2.2:80 ─────────▸┆ ✗ fc4t5   node is off ■■ ┆
     │     ┃                       ┃                                            │      ╰╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╯
     │ ╭───┻────────────────────╮  ┃                                            │      ╭ node-1 ──────────────────╮
-    │ │      KUBE-SVC web      ┣━━┛                           10.244.1.3:80    │      │ ● h9x4x   no rule        │
+    │ │      KUBE-SVC web      ┣━━┛                           10.244.1.3:80    │      │ ● zg8vg   no rule        │
     │ ╰────────────────────────╯                                               │      ╰──────────────────────────╯
     │                                                                          │      ╭ node-3 ──────────────────╮
-    │                                                         10.244.3.3:80    │      │ ● w72tw   no rule        │
+    │                                                         10.244.3.3:80    │      │ ● 5bc2x   no rule        │
     │                                                                          │      ╰──────────────────────────╯
     ╰─ kernel · iptables of node-3, written 39 s ago ──────────────────────────╯
       the API has 2 endpoints with no rule"

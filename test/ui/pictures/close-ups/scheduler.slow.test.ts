@@ -101,7 +101,7 @@ test('replicas wait for a stopped scheduler, and then one is told whole', VARIAT
   expect(sentences(cluster)).toBe('The scheduler stops. Bound pods stay, and new ones will wait.');
   await cluster.type('kubectl create deployment web --image=nginx:1.27 --replicas=3', 1);
   expect(drawn(cluster.picture())).toMatchInlineSnapshot(`
-    "scheduler ✗ stopped: web-…-p66d6 +0 CPU       ║ Pending: no active scheduler
+    "scheduler ✗ stopped: web-…-d8fzh +0 CPU       ║ Pending: no active scheduler
     cp-1   [sys]·······│                  ⊘ taint ║
     node-1 ························│      0/4 CPU ║
     node-2 ························│      0/4 CPU ║
@@ -110,13 +110,13 @@ test('replicas wait for a stopped scheduler, and then one is told whole', VARIAT
   await cluster.type(start);
   expect(sentences(cluster)).toMatchInlineSnapshot(`
     "A scheduler is at work again. It only takes pods without a node.
-    web-…-gxxw6 has no node, so it enters the queue.
+    web-…-b8f4f has no node, so it enters the queue.
     A filter drops cp-1: the pod does not tolerate a taint.
     3 nodes pass every filter. Several rules give each of them points.
     The best nodes are tied, so chance picks node-1.
     The binding writes node-1 into the pod. The scheduler is done.
-    Next, web-…-p66d6 goes to node-2: tie, random.
-    Next, web-…-zpbxd goes to node-3: spreads pods.
+    Next, web-…-d8fzh goes to node-2: tie, random.
+    Next, web-…-dkhcs goes to node-3: spreads pods.
     Each pod is placed on its own: 3 bound, 0 Pending."
   `);
 });
@@ -135,16 +135,16 @@ test('replicas are told in the order of their decisions, and fill the nodes one 
   expect(results.at(-1)?.sentence).toContain('fits on none');
   await cluster.type('fault inject power node-3');
   expect(drawn(cluster.picture(), 66)).toMatchInlineSnapshot(`
-    "scheduler: batch-…-gcnfb +3 CPU        ║ Pending: no node fits
+    "scheduler: batch-…-jw5qw +3 CPU        ║ Pending: no node fits
     cp-1   [■]·····│            ⊘ taint    ║ ✗ untolerated taint
     node-1 [batch■■■■■]╌╌╌╌│╌╌▸ 3/4 CPU    ║ ✗ no room: 1 CPU free
     node-2 [batch■■■■■]╌╌╌╌│╌╌▸ 3/4 CPU    ║ ✗ no room: 1 CPU free
     node-3 [batch■■■■■]····┆    ✗ no power ║ then: ✗ 1 CPU free"
   `);
   expect(drawn(cluster.picture(), 100, 18)).toMatchInlineSnapshot(`
-    "scheduler: batch-…-gcnfb requests 3 CPU
+    "scheduler: batch-…-jw5qw requests 3 CPU
                                          ╭╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╮   ╭╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╮
-                                         ┆     gcnfb      ┆   ┆     gcnfb      ┆
+                                         ┆     jw5qw      ┆   ┆     jw5qw      ┆
                                         │┆                ┆│ │┆                ┆│ ┆                  ┆
                                         │╰╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╯│ │╰╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╯│ ┆                  ┆
                                         │                  │ │                  │ ┆                  ┆
