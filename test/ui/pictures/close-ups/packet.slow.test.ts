@@ -70,7 +70,7 @@ test("the user's packet is replayed, and stays lit while the same pod goes on ca
   expect(look()).toBe(`
 visitor ━▸ 10.96.0.80:80  ● HTTP 200      iptables of node-3, written 32 s ago
 ┗▸ KUBE-SERVICES    ┏━ 1/2  DNAT 10.244.1.2:80 ━▸ ● zh6xt   ■■■■■
-   ┗▸ KUBE-SVC web ━┻─ rest DNAT 10.244.2.2:80 ─▸ ● dmsw2   ■■■■■
+   ┗▸ KUBE-SVC web ━┻─ rest DNAT 10.244.2.2:80 ─▸ ● fc4t5   ■■■■■
 
 kube-proxy ● running                         by these odds, each pod gets 50 %
 `);
@@ -83,12 +83,12 @@ test('a node port keeps its leftover rules while kube-proxy is stopped', VARIATI
   await type(stopProxy, 5);
   await type(deletePod, 8);
   expect(sentences()).toEqual([
-    'zh6xt is being deleted, but its rule still sends it connections.',
-    'zh6xt does not listen, yet a rule still leads to it.',
-    'The EndpointSlice no longer lists zh6xt as ready.',
-    'w72tw has an address, but gets no rule until it is Ready.',
-    'The EndpointSlice marks w72tw as ready.',
+    'fc4t5 is being deleted, but its rule still sends it connections.',
+    'fc4t5 does not listen, yet a rule still leads to it.',
+    'The EndpointSlice no longer lists fc4t5 as ready.',
     'A request takes the stale rule, and fails.',
+    '5bc2x has an address, but gets no rule until it is Ready.',
+    'The EndpointSlice marks 5bc2x as ready.',
     'kube-proxy is not running, so nobody rewrites the rules.',
   ]);
   await type('kubectl delete service,deployment web', 5);
@@ -96,8 +96,8 @@ test('a node port keeps its leftover rules while kube-proxy is stopped', VARIATI
   expect(look()).toBe(`
 laptop ━▸ node-3:30080  ✗ no route        iptables of node-3, written 38 s ago
 ┗▸ KUBE-NODEPORTS
- ┗▸ KUBE-EXT       ┏━ 1/2  DNAT 10.244.1.2:80 ━▸ ◌ no pod  ✗     stale rule
-  ┗▸ KUBE-SVC web ━┻╌ rest DNAT 10.244.2.2:80 ╌▸ ◌ no pod        stale rule
+ ┗▸ KUBE-EXT       ╭╌ 1/2  DNAT 10.244.1.2:80 ╌▸ ◌ no pod        stale rule
+  ┗▸ KUBE-SVC web ━┻━ rest DNAT 10.244.2.2:80 ━▸ ◌ no pod  ✗     stale rule
 kube-proxy ✗ stopped                  leftover rules: no Service has this port
 `);
   await type('ssh node-3 kube-proxy --cleanup', 1);
@@ -145,7 +145,7 @@ test('the policy Local drops packets on a node without a pod', async () => {
   expect(look()).toBe(`
 laptop ━▸ cp-1:30080  ✗ dropped              iptables of cp-1, written 3 s ago
 ┗▸ KUBE-NODEPORTS                   not local 10.244.1.2:80    ● zh6xt
- ┗▸ KUBE-EXT web                    not local 10.244.2.2:80    ● dmsw2
+ ┗▸ KUBE-EXT web                    not local 10.244.2.2:80    ● fc4t5
 ⋯ filter KUBE-EXTERNAL-SERVICES ━━▸ ✗ DROP  the caller gets no answer
 kube-proxy ● running                          policy Local, and no pod on cp-1
 `);
