@@ -105,7 +105,7 @@ kube-proxy ✗ stopped                  leftover rules: no Service has this port
   expect(look()).toBe(`
 laptop ━▸ node-3:30080  ✗ refused                           iptables of node-3
 ┗━━━━▸ ⊘ no DNAT  it is for node-3 itself
-       rule gone 10.244.1.2:80    ◌ no pod                 ✗
+       rule gone 10.244.2.2:80    ◌ no pod                 ✗
 
 kube-proxy ✗ stopped                      no Service has this address and port
 `);
