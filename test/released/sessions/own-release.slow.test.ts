@@ -34,6 +34,7 @@ test('a session of 1.5.0 holds still, and kubeadm upgrades it', async () => {
   const pods = await run(PODS);
   expect(await run(`sleep 60; ${PODS}`)).toBe(pods);
   expect(await run(VERSIONS)).toBe('v1.36.2\n');
+  expect(await run('kubectl get events')).not.toContain('KubeProxyDefaultMode');
   expect(await run('why')).not.toMatch(/v1\.3\d/);
   const upgraded =
     await run(`ssh cp-1 'sed -i s/v1.36/v1.37/ /etc/apt/sources.list.d/kubernetes.list && apt-get update &&

@@ -10,6 +10,7 @@ import type { Context } from '../../kernel/run-machine.ts';
 import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { flagBool, parseFlags } from '../../lib/flags/flag-table.ts';
 import { MILLISECOND, SECOND, type Us } from '../../lib/units.ts';
+import { isKnownTo } from '../../lib/versions/releases.ts';
 import { strictDecodingError } from '../api/encoding/decode.ts';
 import {
   type ApiClient,
@@ -344,7 +345,9 @@ function createProxier({ context: { me, io } }: Args): void {
   if (isDualStack) me.ipv6Rules = newRuleSet(configOf(me, io, 'IPv6'));
 }
 
+/** An older release is silent, because its kubeadm named no mode either. */
 function warnOfDefaultMode(me: KubeProxy, io: Io): void {
+  if (!isKnownTo(programVersion(me.imageTag, io), 'KubeProxyDefaultMode')) return;
   klog(io, 'E', 'server_linux.go:141', `"${NO_MODE}"`);
   const node = { apiVersion: 'v1', kind: 'Node', name: me.nodeName };
   const event = { type: 'Warning', reason: 'KubeProxyDefaultMode', action: 'StartKubeProxy', note: NO_MODE } as const;

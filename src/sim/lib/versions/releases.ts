@@ -10,7 +10,7 @@ export interface Release {
   readonly etcd: string;
   readonly coredns: string;
   readonly pause: string;
-  /** The feature gates, flags and API versions that the release before it did not know. The components' own tables have those of all releases. */
+  /** The feature gates, flags, API versions and warnings about settings that the release before it did not know. The components' own tables have those of all releases. */
   readonly added?: string;
   /** Those that it no longer knows. */
   readonly removed?: string;
@@ -23,7 +23,8 @@ const NEWEST: Release = {
   etcd: '3.7.0-0',
   coredns: 'v1.14.6',
   pause: '3.10.2',
-  added: `--concurrent-disruption-syncs kubeadm.k8s.io/v1 APIServerWebhookAuthenticationToken AtomicWriteVolumeUserFields CompositePodGroup
+  added: `--concurrent-disruption-syncs kubeadm.k8s.io/v1 KubeProxyDefaultMode
+    APIServerWebhookAuthenticationToken AtomicWriteVolumeUserFields CompositePodGroup
     ConsistentListFromCacheSkipTimeoutFallback CustomCPUCFSQuotaPeriod DRADerivedAttributes DRADeviceCompatibilityGroups DRAFractionalCapacityRange
     DRAOptionalNodeOperations DRAPartitionableDevicesType DefaultPodSysctls EmptyDirVolumeMode EtcdRangeStream EvictionRequestAPI
     ExcludeAdmissionWebhookVirtualResources GRPCContainerProbeTLS H2CContainerProbe HPAGeneration HPAOptimizedSelectorStore HugepageAwareEviction
