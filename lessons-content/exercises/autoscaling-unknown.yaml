@@ -36,6 +36,8 @@ solutions:
   - |
     kubectl describe hpa <app>
     kubectl set resources deployment <app> -c <bare> --requests=cpu=100m
+# The HPA divides by the sum of the requests, so any request above zero lets it work.
+shortCuts: { absurdValue: right }
 note:
   en: The container `<bare>` had no CPU request. The HPA divides a pod's use by the sum of its requests, so every container needs one.
   es: El contenedor `<bare>` no tenía request de CPU. El HPA divide el uso de un pod por la suma de sus requests, así que todos los contenedores necesitan uno.

@@ -11,8 +11,8 @@ teaches:
   commands: [kubectl label, kubectl -l]
   terms: [label, selector]
 needs:
-  commands: [kubectl get, kubectl delete, kubectl apply, nano]
-  terms: [pod, manifest, kubectl]
+  commands: [kubectl get, kubectl describe, kubectl delete, kubectl apply, nano]
+  terms: [pod, manifest, kubectl, event]
 world:
   cluster: single
   manifests: [pods.yaml, menu.yaml]
