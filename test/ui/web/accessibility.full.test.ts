@@ -82,7 +82,7 @@ for (const [device, options] of devices)
       await check('Export progress');
       await page.getByRole('button', { name: 'Close', exact: true }).tap();
       const dialogs = {
-        Map: /ReplicaSet (#|· revision )1/,
+        Map: /ReplicaSet.*nginx:1\.27/,
         'X-ray': 'X-ray: ',
         Timeline: 'The cluster now',
         Trace: 'who tells whom',
