@@ -68,9 +68,10 @@ etcdctl defrag
   .trim()
   .split('\n');
 
-/** Expected differences: Debian has etcdctl 3.4, ours is 3.6. */
+/** Expected differences: Debian has etcdctl 3.4, ours is 3.7. */
 export const EXPLAINED: Readonly<Record<string, string>> = {
   'etcdctl compaction 5': 'the real etcdctl has compacted this revision already',
+  'etcdctl frobnicate': '3.7 prints the error only once',
   'etcdctl defrag': '3.6 prints how long it took',
   'etcdctl endpoint hashkv --rev=1': '3.6 prints the revision',
   'etcdctl endpoint status': '3.6 has more columns',

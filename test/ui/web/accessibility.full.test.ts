@@ -65,6 +65,8 @@ for (const [device, options] of devices)
       await taps('Task 2');
       await check('Task 2 of 16');
       await taps('End exam');
+      // A second tap at once and close by is half of a double tap, which confirms nothing.
+      await page.waitForTimeout(1_000);
       await taps('Yes, end it');
       await check('pass mark 66 %');
       await page.locator('.graded button').first().tap();

@@ -84,7 +84,9 @@ function expectWholeText({ tutor, app }: OpenTutor): void {
   });
   // A comment that does not fit stands above its code.
   const { width: textWidth } = pageSizeOf(app.model(), !openPage(app.model()).isAlone);
-  const whole = rendered(lesson.question ? splitQuestion(lesson.text)[0] : lesson.text, app.model(), textWidth);
+  // The screen shows the signs of a strip, and not the words that are spoken for them.
+  const text = lesson.text.replace(/^```strip .*/gm, '```text');
+  const whole = rendered(lesson.question ? splitQuestion(text)[0] : text, app.model(), textWidth);
   const where = `step ${lesson.stepIndex + 1} at ${width}×${height}`;
   const [before, last] = [withoutSigns(pages.slice(0, -1).join('')), withoutSigns(pages.at(-1) ?? '')];
   const task = withoutSigns(rendered(lesson.taskText ?? '', app.model()));
