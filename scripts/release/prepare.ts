@@ -9,7 +9,7 @@ import { Refusal } from './refusal.ts';
 /** Holds the tarball and the site. Git ignores it. */
 export const OUTPUT = 'release';
 /** The stage `package` of .ci/run has the same limit. */
-const MAX_TARBALL_BYTES = 14_000_000;
+const MAX_TARBALL_BYTES = 15_000_000;
 const UNRELEASED = /^## Unreleased$/m;
 const USAGE = 'npm run release -- VERSION [--dry-run]';
 

@@ -148,7 +148,7 @@ test('a sandbox that cannot be saved says so, asks before it quits, and can be t
   const app = await enter(home, ['--cluster', 'single']);
   await run(app, 'kubectl create configmap mine');
   await app.sees(/single\.k8sd cannot be saved[\s\S]*prints this cluster/);
-  expect(await run(app, 'share | cut -c1-6')).toBe('k8sd4.');
+  expect(await run(app, 'share | cut -c1-6')).toBe('k8sd6.');
   app.enters('quit');
   await app.sees('Your cluster could not be saved');
   app.enters('quit');

@@ -196,7 +196,7 @@ test('after a private file was read, `share` asks a person and refuses a script'
   await run('cat keys/tls.key; share');
   expect([shell.prompt(), await run('')]).toEqual(['Share it anyway? [y/N] ', 'Nothing was shared.\n']);
   await run('share');
-  expect(await run('y')).toMatch(/^k8sd5\./);
+  expect(await run('y')).toMatch(/^k8sd7\./);
   expect(await shell.runScript('share')).toMatchObject({
     exitCode: 1,
     stdout: '',

@@ -78,14 +78,14 @@ it('has types that import nothing', () => {
   }
 });
 
-it('contains the docs and every file that they link to, in less than 14 MB', () => {
+it('contains the docs and every file that they link to, in less than 15 MB', () => {
   const report = execSync('npm pack --dry-run --json --ignore-scripts --silent', { cwd: root, encoding: 'utf8' });
   const [{ files, size }]: [{ files: { path: string }[]; size: number }] = JSON.parse(report);
   const packed = files.map(({ path }) => path);
   const links = packed.filter((path) => path.endsWith('.md')).flatMap((page) => relativeLinks(root, page));
   expect(links.map(({ path }) => path)).toContain('docs/fidelity/etcd.md');
   expect(links.filter(({ path }) => !packed.includes(path))).toEqual([]);
-  expect(size).toBeLessThan(14_000_000);
+  expect(size).toBeLessThan(15_000_000);
 }, 60_000);
 
 it('has no script that npm would run, or ask about, when it installs the tarball', () => {

@@ -4,6 +4,7 @@ import { enter } from '../../../src/lessons/start/prepare.ts';
 import { openSession } from '../../../src/shell/laptop/sessions/open-session.ts';
 import { sessionFromText, sessionToText } from '../../../src/shell/laptop/sessions/session-text.ts';
 import dictionary from '../../../src/shell/released/dictionary.generated.json' with { type: 'json' };
+import second from '../../../src/shell/released/second-dictionary.generated.json' with { type: 'json' };
 import { objectNamed } from '../../../src/sim/cluster/observe/objects.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../../src/sim/cluster/world.ts';
 import { hashText } from '../../../src/sim/kernel/hash.ts';
@@ -18,7 +19,7 @@ test('a shared text restores the same session, and a damaged one is reported', a
   await shell.runScript('kubectl create deployment web --image=nginx:1.27; fault inject power node-1; sleep 50');
   const { stdout } = await shell.runScript('share');
   const text = stdout.trim();
-  expect(text).toMatch(/^k8sd4\.[0-9a-f]{8}\.[\w-]+$/);
+  expect(text).toMatch(/^k8sd6\.[0-9a-f]{8}\.[\w-]+$/);
 
   // As copied from a terminal with borders.
   const copied = `│ ${text.replace(/(.{60})/g, '$1 │\n│ ')} │`;
@@ -35,7 +36,7 @@ test('a shared text restores the same session, and a damaged one is reported', a
   expect(other.broken()).toEqual(world.broken());
 
   expect(await sessionFromText(text.slice(0, -4), brotli)).toEqual({ ok: false, problem: 'damaged' });
-  expect(await sessionFromText(text.replace('k8sd4', 'k8sd6'), brotli)).toEqual({ ok: false, problem: 'newer' });
+  expect(await sessionFromText(text.replace('k8sd6', 'k8sd8'), brotli)).toEqual({ ok: false, problem: 'newer' });
   expect(await sessionFromText('hello there', brotli)).toEqual({ ok: false, problem: 'foreign' });
   expect((await sessionFromText(JSON.stringify(world.save()), brotli)).ok).toBe(true);
 });
@@ -44,7 +45,7 @@ test('a browser, which has no Brotli, writes a text that opens everywhere, also 
   const world = createWorld(NAMED_CLUSTERS.single, 8);
   world.advance(30_000_000);
   const text = await sessionToText(world.save(), undefined);
-  expect(text).toMatch(/^k8sd5\./);
+  expect(text).toMatch(/^k8sd7\./);
   for (const decoder of [brotli, undefined]) {
     const read = await sessionFromText(`https://example.org/tutor/#lang=es&moment=${text}`, decoder);
     if (!read.ok) throw new Error(read.problem);
@@ -59,7 +60,6 @@ test.each([
   // The dictionary has only the uids of seed 1.
   ['single', 3, 20_000],
   ['small', 3, 25_000],
-  // It also has the etcd manifests of an earlier release, in which every member listed all three.
   ['ha', 3, 31_000],
 ] as const)('the text of a fresh cluster (%s, seed %i) is short', VARIATION, async (name, seed, limit) => {
   const world = createWorld(NAMED_CLUSTERS[name], seed);
@@ -91,6 +91,7 @@ test.each([
   },
 );
 
-test('the dictionary never changes, because shared texts copy from it', () => {
+test('the dictionaries never change, because shared texts copy from them', () => {
   expect(hashText(dictionary)).toBe(4111242993);
+  expect(hashText(second)).toBe(153495475);
 });

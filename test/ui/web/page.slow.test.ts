@@ -443,7 +443,7 @@ inBrowser('a shared moment goes from the terminal to the page and back', VARIATI
   await reader.sees('configmap/from-terminal');
   await reader.chooses('Link to this moment');
   const link = await reader.page.locator('dialog textarea').inputValue();
-  expect(link).toContain('#moment=k8sd5.');
+  expect(link).toContain('#moment=k8sd7.');
   expect(run(['shell', '--state', link, '-c', 'kubectl get configmaps -o name'])).toMatch(/from-page\n.*from-terminal/);
 
   await expect.poll(() => reader.page.url(), { timeout: 60_000 }).toContain('#saved=');

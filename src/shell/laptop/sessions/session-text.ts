@@ -1,6 +1,6 @@
 /**
- * A session as one line of text for a chat: `k8sd4.<checksum>.<session>`. The session is JSON, written as a delta against a fixed dictionary, compressed with
- * Brotli and encoded in base64url. Browsers cannot write Brotli, so theirs begins with `k8sd5` and is compressed with deflate.
+ * A session as one line of text for a chat: `k8sd6.<checksum>.<session>`. The session is JSON, written as a delta against a fixed dictionary, compressed with
+ * Brotli and encoded in base64url. Browsers cannot write Brotli, so theirs begins with `k8sd7` and is compressed with deflate.
  */
 
 import type { FirstSession } from '../../../../frozen/simulator-0.1.0.js';
@@ -21,10 +21,11 @@ import { withRelease } from './unrecorded-release.ts';
 const FORMAT = 'k8sd';
 /** Of the JSON document. */
 const SESSION_VERSION = 2;
-/** Of the text. Versions 1 and 2 (Brotli) and 3 (deflate) are those of 0.1.0. They contain no delta, and are only read. */
-const BROTLI_VERSION = 4;
-const DEFLATED_VERSION = 5;
-const OLD_DEFLATED_VERSION = 3;
+/** Of the text. Earlier versions are only read: 1 to 3 contain no delta, and 4 and 5 one against the first dictionary. */
+const BROTLI_VERSION = 6;
+const DEFLATED_VERSION = 7;
+const FIRST_DELTA_VERSION = 4;
+const DEFLATED_VERSIONS = [3, 5, DEFLATED_VERSION];
 /** Limit for decompression, larger than any session, so that a few bytes cannot expand to gigabytes. */
 const LARGEST_BYTES = 256 * 1024 * 1024;
 
@@ -68,15 +69,21 @@ export function ourBug(error: unknown): OpenFailure {
 }
 
 export async function sessionToText(session: Session, brotli: Brotli | undefined): Promise<string> {
-  const delta = encodeDelta(await dictionary(), new TextEncoder().encode(JSON.stringify(session)));
+  const delta = encodeDelta(await dictionaryOf(BROTLI_VERSION), new TextEncoder().encode(JSON.stringify(session)));
   const packed = bytesToBase64Url(brotli ? brotli.pack(delta) : deflateBest(delta));
   return `${FORMAT}${brotli ? BROTLI_VERSION : DEFLATED_VERSION}.${checksum(packed)}.${packed}`;
 }
 
-/** Sessions of new clusters. The file is itself a delta, which has a tenth of their size. */
-async function dictionary(): Promise<Uint8Array> {
-  const { default: delta } = await import('../../released/dictionary.generated.json', { with: { type: 'json' } });
-  return decodeDelta(new Uint8Array(), new TextEncoder().encode(delta), LARGEST_BYTES);
+/** Sessions of new clusters. Each file is itself a delta: the first against nothing, and the second against the first. */
+async function dictionaryOf(version: number): Promise<Uint8Array> {
+  const decode = (base: Uint8Array, file: { readonly default: string }) =>
+    decodeDelta(base, new TextEncoder().encode(file.default), LARGEST_BYTES);
+  const first = decode(
+    new Uint8Array(),
+    await import('../../released/dictionary.generated.json', { with: { type: 'json' } }),
+  );
+  if (version < BROTLI_VERSION) return first;
+  return decode(first, await import('../../released/second-dictionary.generated.json', { with: { type: 'json' } }));
 }
 
 /** A session of the first format gets its release in `openSession`, after its own simulator has replayed it. */
@@ -109,7 +116,7 @@ async function freshImage(spec: ClusterSpec, seed: number): Promise<unknown> {
 
 /** Whether `sessionFromText` needs Brotli to read this text. */
 export function needsBrotli(text: string): boolean {
-  return !text.trimStart().startsWith('{') && /k8sd[124]\./.test(withoutBreaks(text));
+  return !text.trimStart().startsWith('{') && /k8sd[1246]\./.test(withoutBreaks(text));
 }
 
 const withoutBreaks = (text: string) => text.replace(/[^\w.-]/g, '');
@@ -136,8 +143,8 @@ async function unpackText(text: string, brotli: Pick<Brotli, 'unpack'> | undefin
   const version = Number(digits);
   if (version > DEFLATED_VERSION) return { ok: false, problem: 'newer' };
   if (checksum(packed) !== sum) return DAMAGED;
-  const known = version < BROTLI_VERSION ? undefined : await dictionary();
-  const unpack = version === DEFLATED_VERSION || version === OLD_DEFLATED_VERSION ? inflateUpTo : brotli?.unpack;
+  const known = version < FIRST_DELTA_VERSION ? undefined : await dictionaryOf(version);
+  const unpack = DEFLATED_VERSIONS.includes(version) ? inflateUpTo : brotli?.unpack;
   const json = decoded(() => {
     const bytes = unpack?.(base64ToBytes(packed) ?? new Uint8Array(), LARGEST_BYTES) ?? new Uint8Array();
     return textOfUtf8(known === undefined ? bytes : decodeDelta(known, bytes, LARGEST_BYTES));

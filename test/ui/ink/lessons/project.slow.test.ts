@@ -98,7 +98,7 @@ describe('a learner plays my-page', { timeout: 120_000 }, () => {
   test('`share` names the files on the screen, and `copy` takes only its text', async () => {
     await app.run('share');
     expect(app.screen()).toContain('contains these files of yours: page.yaml');
-    expect(textInSight(app.tutor.model(), () => [])).toMatch(/^k8sd4\.\S+\n$/);
+    expect(textInSight(app.tutor.model(), () => [])).toMatch(/^k8sd6\.\S+\n$/);
   });
 
   test('`undo` brings back a file that was removed', async () => {
