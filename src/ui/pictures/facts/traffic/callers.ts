@@ -55,8 +55,9 @@ export function callerOf(subject: Subject, sender: Sender, outage?: State): Call
   const strip = isSteady || !result ? steady : stripOfCommands(subject, sender, result);
   const words = trafficWords[language];
   const stateOf = ({ isWell, word }: Result): State => {
-    if (!isWell) return broken(word);
-    return latest === 'slow' ? warning(words.slow) : good(word);
+    // A goal may give up on a request that the visitor still gets an answer to.
+    if (latest === 'slow') return warning(words.slow);
+    return isWell ? good(word) : broken(word);
   };
   const last = requests.at(-1);
   const visitor: Visitor = {
