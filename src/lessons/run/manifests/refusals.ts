@@ -91,6 +91,9 @@ function withoutMergeKey(key: string, documents: readonly DocumentText[]): Probl
 }
 
 function causesOf(error: string): string[] {
+  // For an object that exists, a misspelt kind shows only as a patch that would change the kind.
+  const misspelt = /precondition failed for: map\[.*?\bkind:(\w+)/.exec(error)?.[1];
+  if (misspelt !== undefined) return [`no matches for kind "${misspelt}"`];
   const known = CAUSED_BY.flatMap(([pattern]) => pattern.exec(error)?.[0] ?? []);
   if (known.length > 0) return known;
   const [, causes] = /(?: is invalid| cannot be handled as a \w+):\s+(?:\* )?([\s\S]*)/.exec(error) ?? [];
