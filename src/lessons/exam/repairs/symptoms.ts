@@ -52,9 +52,9 @@ const ROWS: readonly Row[] = [
     status: 502,
     causes: [
       'claim-missing',
+      'corefile-typo',
       'dead-webhook',
       'dns-rights',
-      'dns-selector',
       'dns-zone',
       'init-waits',
       'kubelet-server',
@@ -137,7 +137,7 @@ const ROWS: readonly Row[] = [
     causes: [
       'account-deleted',
       'configmap-deleted',
-      'corefile-typo',
+      'dns-selector',
       'cpu-request',
       'host-path',
       'image-tag',
