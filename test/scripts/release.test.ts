@@ -79,7 +79,7 @@ describe.skipIf(!has('git'))('a release', () => {
   });
 
   test('that fails after the build leaves the clone unchanged', () => {
-    expect(() => release('1.10.0', (copy) => produce(copy, 14_000_001))).toThrow('has 14000001 bytes');
+    expect(() => release('1.10.0', (copy) => produce(copy, 15_000_001))).toThrow('has 15000001 bytes');
     expect(status()).toBe('');
   });
 
