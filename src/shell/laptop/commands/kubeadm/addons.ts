@@ -9,11 +9,11 @@ import { dnsOf } from '../../../../sim/cluster/bootstrap/configuration.ts';
 import type { KubeObject } from '../../../../sim/k8s/api/types.ts';
 import { StatusError } from '../../../../sim/k8s/kubectl/errors.ts';
 import { toYaml } from '../../../../sim/k8s/kubectl/output/yaml.ts';
-import { logPrefix } from '../../../../sim/k8s/kubectl/request-log.ts';
 import { integer, objects, text } from '../../../../sim/lib/fields.ts';
 import type { JsonObject } from '../../../../sim/lib/is-record.ts';
 import { yamlOf } from '../../../../sim/lib/yaml/sorted-yaml.ts';
 import type { CommandIo } from '../../context/command.ts';
+import { readerOn } from './api-versions.ts';
 import { type ClusterClient, createOrUpdate } from './cluster-client.ts';
 import { parseDocument } from './options.ts';
 import type { Patcher } from './patches.ts';
@@ -57,7 +57,7 @@ const IPVS_WARNING =
 export function withProxyMode(io: CommandIo, configuration: string): string {
   const fields = parseDocument(configuration);
   const mode = text(fields, 'mode');
-  if (mode === 'ipvs') io.stderr(`${logPrefix('W', io.gateway.now(io.host))} kubeproxy.go:144] ${IPVS_WARNING}\n`);
+  if (mode === 'ipvs') readerOn(io).warn('kubeproxy.go:144', IPVS_WARNING);
   return mode === '' ? yamlOf({ ...fields, mode: 'iptables' }) : configuration;
 }
 
