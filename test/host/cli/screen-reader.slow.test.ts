@@ -237,10 +237,10 @@ test('the scene of the sandbox is said when it changes, with what a selector has
 test('the first screen says what breaks, and then only what changes', VARIATION, async () => {
   const { enters, hears, said } = await listen();
   await enters('x');
-  await hears(/Problem: node-\d: no power\..*Service web leads to pods \w{5}.* and \w{5}\./s);
+  await hears(/Problem: node-3: no power\..*Service web leads to pods \w{5}, \w{5} and \w{5}\./s);
   await hears('Problem: some requests fail.');
   await enters('x');
-  await hears(/Type x to (?!switch node-\d on)/);
+  await hears(/Type x to (?!switch node-3 on)/);
   expect(countOf(said(), 'The control plane on')).toBe(1);
   expect(said()).not.toContain('wrong page');
   expectClean(said());
