@@ -56,6 +56,13 @@ export function createElection(
   };
 }
 
+/** Why client-go refuses the durations of an election. */
+export function electionProblem({ leaseDurationMs, renewDeadlineMs, retryPeriodMs }: Election): string | undefined {
+  if (leaseDurationMs <= renewDeadlineMs) return 'leaseDuration must be greater than renewDeadline';
+  if (renewDeadlineMs <= 1.2 * retryPeriodMs) return 'renewDeadline must be greater than retryPeriod*JitterFactor';
+  return retryPeriodMs <= 0 ? 'retryPeriod must be greater than zero' : undefined;
+}
+
 export function startElection(election: Election, client: ApiClient, io: Io): void {
   ask(election, client, io);
   tick(election, io);

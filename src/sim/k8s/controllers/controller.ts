@@ -38,10 +38,14 @@ export interface Controller<Watched extends ResourceName = ResourceName, Own = u
   readonly workersFlag?: string | undefined;
   /** The first and the longest delay before a failed key is retried; default 5 ms and 1000 s. */
   readonly backoff?: BackoffLimits | undefined;
+  /** If the API server still refuses a write after this many retries, the key waits for its next change. Default: no limit. */
+  readonly maxRetries?: number | undefined;
   /** Not included in `--controllers=*`: must be named. */
   readonly onlyWhenNamed?: boolean | undefined;
   /** Why the controller cannot be built with these flags, which ends the controller manager. */
-  flagProblem?(flags: ParsedFlags, exists: (path: string) => boolean): string | undefined;
+  flagProblem?(flags: ParsedFlags, readFile: View['readFile']): string | undefined;
+  /** Like `flagProblem`, for flags that contradict the objects in the filled caches. */
+  cacheProblem?(view: View): string | undefined;
   /** Keys to enqueue when the controller starts, although nothing has changed. */
   readonly firstKeys?: readonly string[] | undefined;
   /** Keys to enqueue for this change. */

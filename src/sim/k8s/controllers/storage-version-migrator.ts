@@ -11,6 +11,7 @@ import { kindOfResource } from '../api/kinds.ts';
 import { resourceText } from '../api/status.ts';
 import { findCondition, isConditionTrue } from '../api/table.ts';
 import type { Condition } from '../api/types.ts';
+import { referenceTo } from '../client/event-recorder.ts';
 import { applyStatus } from './apply-status.ts';
 import { defineController, NOTHING_TO_DO, type ReconcileResult, type View, type Write } from './controller.ts';
 import { customKinds } from './custom-resources.ts';
@@ -76,6 +77,11 @@ function migrate(migration: StorageVersionMigration, view: View): ReconcileResul
   const kind =
     kindOfResource(group, resource) ??
     customKinds(view).find((kind) => kind.group === group && kind.plural === resource);
+  if (kind === undefined && [...view.list('apiservices')].some(({ spec }) => spec?.group === group && spec.service)) {
+    const message = 'not simulated: migrating the resources of an aggregated API';
+    const warning = { about: referenceTo(migration), type: 'Warning', reason: 'NotSimulated', message } as const;
+    return { ...fail(message), events: [warning] };
+  }
   if (kind === undefined) {
     const leftMs = (parseTime(migration.metadata.creationTimestamp) ?? 0) + PATIENCE_MS - view.nowMs;
     if (leftMs <= 0) return fail('resource does not exist in discovery');
@@ -148,7 +154,7 @@ function pathOf({ group, apiVersion, plural }: Kind, namespace = ''): string {
   return `/${group === '' ? 'api' : 'apis'}/${apiVersion}${namespace && `/namespaces/${namespace}`}/${plural}`;
 }
 
-/** A definition forgets its older stored versions, unless it has changed during the migration. */
+/** A definition forgets its older stored versions, unless it has changed during the migration. The real controller does so after a failure too. */
 function finish(migration: StorageVersionMigration, view: View): ReconcileResult {
   const definition = definitionOf(migration, view);
   const started = findCondition(definition?.status?.conditions ?? [], 'StorageMigrating');
@@ -165,7 +171,7 @@ function finish(migration: StorageVersionMigration, view: View): ReconcileResult
     migration,
     view,
     { status: 'False', ...outcome },
-    isSuccess && isUnchanged ? storedVersions : undefined,
+    isUnchanged ? storedVersions : undefined,
   );
   const completed = {
     type: 'Running',

@@ -12,7 +12,7 @@ import { fieldErrorText, invalid } from '../api/field-error.ts';
 import { uuidOf } from '../api/hash.ts';
 import { createApiClient, inClusterConfig, loadKubeconfig } from '../client/api-client.ts';
 import { klog, klogValue } from '../client/klog.ts';
-import { createElection } from '../client/leader-election.ts';
+import { createElection, electionProblem } from '../client/leader-election.ts';
 import { createSeriesRecorder } from '../client/series-recorder.ts';
 import { delegationProblem } from '../client/settings/common-checks.ts';
 import { checkGates } from '../client/settings/feature-gates.ts';
@@ -105,6 +105,8 @@ function elect(me: Scheduler, io: Io, flags: ParsedFlags, given: KubeSchedulerCo
     ms('leader-elect-renew-deadline', file?.renewDeadline),
     ms('leader-elect-retry-period', file?.retryPeriod),
   );
+  const problem = electionProblem(election);
+  if (problem !== undefined) return `couldn't create leader elector: ${problem}`;
   me.election = { ...election, namespace: text('leader-elect-resource-namespace', file?.resourceNamespace) };
   return undefined;
 }

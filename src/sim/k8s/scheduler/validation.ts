@@ -11,6 +11,9 @@ import {
   notSupported,
   required,
 } from '../api/field-error.ts';
+import { isQualifiedName } from '../api/names.ts';
+import { isParsable } from '../api/pods/node-selector.ts';
+import type { NodeSelectorTerm } from '../api/types.ts';
 import type { FeatureGates } from './framework.ts';
 
 type Check = (args: unknown, path: string, gates: FeatureGates) => FieldError[];
@@ -48,11 +51,16 @@ export function configurationError(given: object, gates: FeatureGates): string |
 
 /** NodeResourcesFit alone checks its arguments only when it is built. */
 export function fitArgumentsError(args: unknown): string | undefined {
-  const groups = texts(args, 'ignoredResourceGroups').flatMap((group, i) =>
-    when(group.includes('/'), invalid(`ignoredResourceGroups[${i}]`, group, "resource group name can't contain '/'")),
-  );
+  const names = texts(args, 'ignoredResources').flatMap((name, i) => checkLabelName(name, `ignoredResources[${i}]`));
+  const groups = texts(args, 'ignoredResourceGroups').flatMap((group, i) => [
+    ...when(
+      group.includes('/'),
+      invalid(`ignoredResourceGroups[${i}]`, group, "resource group name can't contain '/'"),
+    ),
+    ...checkLabelName(group, `ignoredResourceGroups[${i}]`),
+  ]);
   const strategy = at(args, 'scoringStrategy');
-  return errorText([...groups, ...(strategy ? checkStrategy(strategy, 'scoringStrategy') : [])]);
+  return errorText([...names, ...groups, ...(strategy ? checkStrategy(strategy, 'scoringStrategy') : [])]);
 }
 
 function checkProfile(profile: JsonObject, prefix: string, gates: FeatureGates): FieldError[] {
@@ -77,6 +85,7 @@ function checkPercentage(parent: object, prefix: string): FieldError[] {
 const CHECKS = new Map<string, Check>([
   ['DefaultPreemption', checkPreemption],
   ['InterPodAffinity', (args, path) => checkRange(args, path, 'hardPodAffinityWeight', 100)],
+  ['NodeAffinity', checkAffinity],
   ['NodeResourcesBalancedAllocation', checkBalance],
   ['PodTopologySpread', checkSpread],
   ['VolumeBinding', checkVolumeBinding],
@@ -96,6 +105,38 @@ function checkPreemption(args: unknown, path: string): FieldError[] {
     ...bothZero(percentage, absolute),
     ...bothZero(absolute, percentage),
   ];
+}
+
+function checkAffinity(args: unknown, path: string): FieldError[] {
+  const [must, may] = [
+    'requiredDuringSchedulingIgnoredDuringExecution',
+    'preferredDuringSchedulingIgnoredDuringExecution',
+  ];
+  const check = (term: unknown, field: string) =>
+    when(
+      !isParsable(termOf(term)),
+      invalid(`${path}.addedAffinity.${field}`, term, 'has an invalid key, operator or value'),
+    );
+  return [
+    ...objects(args, 'addedAffinity', must, 'nodeSelectorTerms').flatMap((term, i) =>
+      check(term, `${must}.nodeSelectorTerms[${i}]`),
+    ),
+    ...objects(args, 'addedAffinity', may).flatMap((term, i) => check(term['preference'], `${may}[${i}]`)),
+  ];
+}
+
+function termOf(term: unknown): NodeSelectorTerm {
+  const requirements = (field: string) =>
+    objects(term, field).map((one) => ({
+      key: text(one, 'key'),
+      operator: text(one, 'operator'),
+      values: texts(one, 'values'),
+    }));
+  return { matchExpressions: requirements('matchExpressions'), matchFields: requirements('matchFields') };
+}
+
+function checkLabelName(name: string, path: string): FieldError[] {
+  return isQualifiedName(name).map((complaint) => invalid(path, name, complaint));
 }
 
 function checkBalance(args: unknown, path: string): FieldError[] {
@@ -128,10 +169,13 @@ function checkSpread(args: unknown, path: string): FieldError[] {
 function checkConstraint(constraint: unknown, path: string): FieldError[] {
   const [skew, action] = [integer(constraint, 'maxSkew'), text(constraint, 'whenUnsatisfiable')];
   const field = `${path}.whenUnsatisfiable`;
+  const key = text(constraint, 'topologyKey');
   const noSelector = 'constraint must not define a selector, as they deduced for each pod';
   return [
     ...when(skew <= 0, invalid(`${path}.maxSkew`, skew, 'not in valid range (0, inf)')),
-    ...when(text(constraint, 'topologyKey') === '', required(`${path}.topologyKey`, 'can not be empty')),
+    ...(key === ''
+      ? [required(`${path}.topologyKey`, 'can not be empty')]
+      : checkLabelName(key, `${path}.topologyKey`)),
     ...when(
       !ACTIONS.includes(action),
       action === '' ? required(field, 'can not be empty') : notSupported(field, action, ACTIONS),

@@ -80,6 +80,15 @@ describe('the arguments of plugins', () => {
     );
   });
 
+  it.each([
+    ['Exists', /^$/],
+    ['In', /addedAffinity.required\w+.nodeSelectorTerms\[0\]: Invalid value/],
+  ])('checks an added affinity with %s and no values', (operator, error) => {
+    const nodeSelectorTerms = [{ matchExpressions: [{ key: 'disk', operator }] }];
+    const addedAffinity = { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } };
+    expect(errorOf(withArgs('NodeAffinity', { addedAffinity }))).toMatch(error);
+  });
+
   const weighing = (weight: number) => ({
     scoringStrategy: { type: 'MostAllocated', resources: [{ name: 'cpu', weight }] },
   });
@@ -95,6 +104,7 @@ describe('the arguments of plugins', () => {
     [weighing(-1), /Invalid value: -1: resource weight of cpu/],
     [{ scoringStrategy: { type: 'Random' } }, /scoringStrategy.type: Unsupported value: "Random"/],
     [{ ignoredResourceGroups: ['shop.test/camera'] }, /resource group name can't contain '\/'$/],
+    [{ ignoredResources: ['a b'] }, /ignoredResources\[0\]: Invalid value: "a b": name part must/],
     [shaped([0, 0], [100, 10]), /^$/],
     [shaped(), /shape: Required value: at least one point must be specified$/],
     [shaped([50, 0], [50, 1]), /shape\[1\].utilization: Invalid value: 50: values must be sorted in increasing order$/],

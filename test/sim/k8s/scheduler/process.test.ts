@@ -48,6 +48,11 @@ describe('leader election', () => {
     expect([plane.stateOf('scheduler'), leases]).toEqual(['idle', expected]);
   });
 
+  it('needs a Lease that lasts longer than the deadline for renewing it', () => {
+    const plane = started(['--leader-elect-lease-duration=5s']);
+    expect(plane.log('scheduler').at(-1)).toContain('leaseDuration must be greater than renewDeadline');
+  });
+
   it('ends the leader when it cannot renew its Lease', () => {
     const plane = started([]);
     plane.api.denied = 'PUT leases';

@@ -43,7 +43,7 @@ export function matchesRequiredNodeAffinity({ nodeSelector: selector, affinity }
 /** Cache by object, because API objects are immutable and shared. */
 const parsable = new WeakMap<NodeSelectorTerm, boolean>();
 
-function isParsable(term: NodeSelectorTerm): boolean {
+export function isParsable(term: NodeSelectorTerm): boolean {
   let known = parsable.get(term);
   if (known === undefined) {
     known =

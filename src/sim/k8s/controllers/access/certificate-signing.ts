@@ -4,6 +4,7 @@
  */
 import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
 import {
+  checkKeyPair,
   issue,
   type KeyUsage,
   parseCertificates,
@@ -11,6 +12,7 @@ import {
   type SigningRequest,
 } from '../../../lib/certificates/certificate.ts';
 import { record } from '../../../lib/fields.ts';
+import { flagText, type ParsedFlags } from '../../../lib/flags/flag-table.ts';
 import { durationMs, formatTime, parseTime } from '../../../lib/time/time.ts';
 import type { CertificateSigningRequest, Condition } from '../../api/types.ts';
 import { defineController, NOTHING_TO_DO, type ReconcileResult, type View, type Write } from '../controller.ts';
@@ -51,6 +53,7 @@ export const csrSigningController = defineController({
   watches: ['certificatesigningrequests'],
   workers: 5,
   keysOf: ({ type, key }) => (type === 'deleted' ? [] : [key]),
+  flagProblem: signerProblem,
   reconcile: sign,
 });
 
@@ -184,15 +187,32 @@ function sign(name: string, view: View): ReconcileResult {
   return statusPut(request, { certificate: encodeBase64(certificate) });
 }
 
-/** CA certificate and key of the signer: --cluster-signing-<signer>-*-file if set, else --cluster-signing-*-file. */
+/** The paths of a signer's CA: --cluster-signing-<signer>-*-file if set, else --cluster-signing-*-file. */
+function authorityPaths(signer: string, flag: View['flag']): string[] {
+  return ['cert', 'key'].map(
+    (what) => flag(`cluster-signing-${signer}-${what}-file`) || flag(`cluster-signing-${what}-file`),
+  );
+}
+
 function authorityFor(signer: string, view: View): { certificate: string; key: string } | undefined {
-  const file = (what: 'cert' | 'key') => {
-    const own = view.flag(`cluster-signing-${signer}-${what}-file`);
-    const path = own === '' ? view.flag(`cluster-signing-${what}-file`) : own;
-    return path === '' ? undefined : view.readFile(path);
-  };
-  const [certificate, key] = [file('cert'), file('key')];
+  const paths = authorityPaths(signer, (name) => view.flag(name));
+  const [certificate, key] = paths.map((path) => (path === '' ? undefined : view.readFile(path)));
   return certificate === undefined || key === undefined ? undefined : { certificate, key };
+}
+
+/** Each signer that has files must find a certificate and its key in them. @source pkg/controller/certificates/signer/ca_provider.go */
+function signerProblem(flags: ParsedFlags, readFile: View['readFile']): string | undefined {
+  for (const [name, { flag }] of Object.entries(SIGNERS)) {
+    const paths = authorityPaths(flag, (each) => flagText(flags, each));
+    if (paths.includes('')) continue;
+    const missing = paths.find((path) => readFile(path) === undefined);
+    const [certificate = '', key = ''] = paths.map(readFile);
+    const problem =
+      missing === undefined ? checkKeyPair(certificate, key) : `open ${missing}: no such file or directory`;
+    if (problem !== undefined)
+      return `failed to init ${name} certificate controller: error reading CA cert file "${paths[0]}": ${problem}`;
+  }
+  return undefined;
 }
 
 function statusPut(request: CertificateSigningRequest, more: object): ReconcileResult {

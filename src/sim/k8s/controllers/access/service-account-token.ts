@@ -21,10 +21,10 @@ const ACCOUNT_UID = 'kubernetes.io/service-account.uid';
 export const serviceAccountTokenController = defineController({
   name: 'serviceaccount-token-controller',
   account: '',
-  flagProblem(flags, exists) {
+  flagProblem(flags, readFile) {
     const path = flagText(flags, 'service-account-private-key-file');
     if (path === '') return undefined;
-    if (exists(path)) return rootCaProblem(flags, exists);
+    if (readFile(path) !== undefined) return rootCaProblem(flags, readFile);
     return `error reading key for service account token controller: open ${path}: no such file or directory`;
   },
   watches: ['secrets', 'serviceaccounts'],

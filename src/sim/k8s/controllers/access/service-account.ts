@@ -25,9 +25,9 @@ export const serviceAccountController = defineController({
   },
 });
 
-export function rootCaProblem(flags: ParsedFlags, exists: (path: string) => boolean): string | undefined {
+export function rootCaProblem(flags: ParsedFlags, readFile: View['readFile']): string | undefined {
   const path = flagText(flags, 'root-ca-file');
-  if (path === '' || exists(path)) return undefined;
+  if (path === '' || readFile(path) !== undefined) return undefined;
   return `error parsing root-ca-file at ${path}: open ${path}: no such file or directory`;
 }
 

@@ -33,7 +33,7 @@ import { type ControllerManager, createMemory } from './memory.ts';
 import { controllerMetrics } from './metrics.ts';
 import { continueReconcile, type ReconcileTag, reconcileMachine } from './reconcile.machine.ts';
 import { recordTrigger } from './rounds/record.ts';
-import { canBuildControllers, readFlags } from './startup.ts';
+import { canBuildControllers, canRunControllers, readFlags } from './startup.ts';
 import { viewOf } from './view.ts';
 
 const PERIOD = 'CONTROLLER_PERIOD';
@@ -67,6 +67,7 @@ export const controllerManagerMachine = setup({
     },
     startControllers,
     startPeriods: ({ context: { me, io } }) => {
+      if (!canRunControllers(me, io)) return;
       for (const name of me.controllers.keys()) startPeriod(me, io, name);
       pollControllers(me, io);
     },

@@ -15,16 +15,18 @@ import { aggregateText } from '../../api/field-error.ts';
 import { uuidOf } from '../../api/hash.ts';
 import { createApiClient, loadKubeconfig } from '../../client/api-client.ts';
 import { klog } from '../../client/klog.ts';
-import { createElection } from '../../client/leader-election.ts';
+import { createElection, electionProblem } from '../../client/leader-election.ts';
 import { delegationProblem } from '../../client/settings/common-checks.ts';
 import { checkGates } from '../../client/settings/feature-gates.ts';
 import { programVersion } from '../../client/settings/program-version.ts';
 import { reportUnsimulated } from '../../client/settings/unsimulated.ts';
+import type { Controller } from '../controller.ts';
 import { controllers } from '../controllers.ts';
 import { addController } from './controller.machine.ts';
 import { enabledControllers, unknownControllers } from './controller-names.ts';
 import { CONTROLLER_MANAGER_FLAGS, controllerManagerFlags } from './flags.ts';
 import type { ControllerManager } from './memory.ts';
+import { viewOf } from './view.ts';
 
 export function readFlags(me: ControllerManager, io: Io): void {
   const version = programVersion(me.imageTag, io);
@@ -77,6 +79,10 @@ export function readFlags(me: ControllerManager, io: Io): void {
       flagMs(flags, 'leader-elect-retry-period'),
     );
     me.election = { ...election, namespace: flagText(flags, 'leader-elect-resource-namespace') };
+    const unfit = electionProblem(election);
+    if (unfit === undefined) return;
+    io.log(`panic: ${unfit}`);
+    io.exit(2);
   }
 }
 
@@ -94,23 +100,37 @@ function optionErrors(flags: ParsedFlags): string[] {
 }
 
 /** Ends the process if a controller refuses the flags. */
-export function canBuildControllers({ flags, controllers: enabled }: ControllerManager, io: Io): boolean {
+export function canBuildControllers(me: ControllerManager, io: Io): boolean {
+  const { flags } = me;
   if (flags?.set.has('configure-cloud-routes') === true) {
     const why = 'no cloud provider functionality is available in kube-controller-manger (KEP-2395)';
     const text = `Warning: configure-cloud-routes is set, but ${why}. Will not configure cloud provider routes.`;
     klog(io, 'I', 'core.go:267', JSON.stringify(text));
   }
-  const exists = (path: string) => io.readFile(path) !== undefined;
-  for (const { name, flagProblem } of controllers) {
-    const problem = flags === undefined || !enabled.has(name) ? undefined : flagProblem?.(flags, exists);
+  return !exitsOnProblem(me, io, ({ flagProblem }) => flags && flagProblem?.(flags, (path) => io.readFile(path)));
+}
+
+/** Ends the process if a controller finds that the flags contradict the cluster's objects. */
+export function canRunControllers(me: ControllerManager, io: Io): boolean {
+  return !exitsOnProblem(me, io, (controller) => controller.cacheProblem?.(viewOf(me, io, controller)));
+}
+
+function exitsOnProblem(
+  me: ControllerManager,
+  io: Io,
+  problemOf: (controller: Controller) => string | undefined,
+): boolean {
+  for (const controller of controllers) {
+    const { name } = controller;
+    const problem = me.controllers.has(name) ? problemOf(controller) : undefined;
     if (problem === undefined) continue;
     const error = JSON.stringify(problem);
     klog(io, 'E', 'controllermanager.go:683', `"Error initializing a controller" err=${error} controller="${name}"`);
     klog(io, 'E', 'controllermanager.go:296', `"Error building controllers" err=${error}`);
     io.exit(1);
-    return false;
+    return true;
   }
-  return true;
+  return false;
 }
 
 function commandFailed(io: Io, error: string): void {

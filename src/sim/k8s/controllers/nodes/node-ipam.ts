@@ -26,6 +26,7 @@ export const nodeIpamController = defineController({
   workers: 1,
   createOwn: (): Own => ({ assigned: new Map(), nextCandidates: new Map() }),
   flagProblem,
+  cacheProblem,
   keysOf({ type, key }, { own }: View<Own>) {
     // The node may be back before its key is reconciled, and must then get a new range.
     if (type === 'deleted') own.assigned.delete(key);
@@ -51,6 +52,25 @@ function flagProblem(flags: ParsedFlags): string | undefined {
     (parseCidr(range)?.prefix ?? 0) > maskSizeOf((name) => flagText(flags, name), range);
   if (ranges.some(isTooSmall))
     return 'Controller: Invalid --cluster-cidr, mask size of cluster CIDR must be less than or equal to --node-cidr-mask-size configured for CIDR family';
+  return undefined;
+}
+
+/** The ranges that nodes already have must lie in --cluster-cidr. @source pkg/controller/nodeipam/ipam/range_allocator.go occupyCIDRs */
+function cacheProblem(view: View): string | undefined {
+  if (view.flag('allocate-node-cidrs') !== 'true') return undefined;
+  const ranges = view
+    .flag('cluster-cidr')
+    .split(',')
+    .map((text) => parseCidr(text));
+  for (const { metadata, spec } of view.list('nodes'))
+    for (const [index, text] of (spec?.podCIDRs ?? []).entries()) {
+      const [range, own] = [ranges[index], parseCidr(text)];
+      if (range === undefined)
+        return `node:${metadata.name} has an allocated cidr: ${text} at index:${index} that does not exist in cluster cidrs configuration`;
+      if (own === undefined || contains(range, own) || contains(own, range)) continue;
+      const why = `cidr ${text} is out the range of cluster cidr ${formatCidr(range)}`;
+      return `failed to mark cidr[${text}] at idx [${index}] as occupied for node: ${metadata.name}: ${why}`;
+    }
   return undefined;
 }
 

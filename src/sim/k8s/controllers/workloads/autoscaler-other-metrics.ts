@@ -1,6 +1,6 @@
-/** The autoscaler's errors for custom and external metrics, for which the cluster has no API. @source pkg/controller/podautoscaler/replica_calculator.go */
+/** The autoscaler's errors for custom and external metrics, which it never reads. @source pkg/controller/podautoscaler/replica_calculator.go */
 import { record, text } from '../../../lib/fields.ts';
-import type { MetricSpec } from '../../api/types.ts';
+import type { KubeObject, MetricSpec } from '../../api/types.ts';
 import { selectorText } from './selector-text.ts';
 
 export const NOT_FOUND = 'the server could not find the requested resource';
@@ -12,7 +12,16 @@ export interface Problem {
   readonly first: string;
 }
 
-export function missingApiProblem(metric: MetricSpec, namespace: string): Problem {
+/** Without an APIService for the metric, a real autoscaler fails too. */
+export function otherMetricProblem(metric: MetricSpec, namespace: string, services: Iterable<KubeObject>): Problem {
+  const api = metric.type === 'External' ? 'external' : 'custom';
+  const isServed = [...services].some((service) => text(service, 'spec', 'group') === `${api}.metrics.k8s.io`);
+  if (!isServed) return missingApiProblem(metric, namespace);
+  const problem = `not simulated: autoscaling by ${api} metrics`;
+  return { reason: `FailedGet${metric.type}Metric`, problem, first: problem };
+}
+
+function missingApiProblem(metric: MetricSpec, namespace: string): Problem {
   const source = metric.external ?? metric.pods ?? metric.object;
   const name = text(source, 'metric', 'name');
   const isAverage = text(source, 'target', 'type') === 'AverageValue';

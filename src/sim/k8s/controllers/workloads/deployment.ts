@@ -18,6 +18,7 @@ export const deploymentController = defineController({
   account: 'deployment-controller',
   watches: ['deployments', 'replicasets', 'pods'],
   workers: 5,
+  maxRetries: 15,
   workersFlag: 'concurrent-deployment-syncs',
   keysOf(change, view) {
     if (change.resource === 'deployments') return [change.key];

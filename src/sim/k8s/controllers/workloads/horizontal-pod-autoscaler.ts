@@ -23,7 +23,7 @@ import {
 import { kindWithCache } from '../custom-resources.ts';
 import { objectPath, type ResourceName } from '../resources.ts';
 import { type AutoscalerHistory, limitReplicas, type NewCondition, rememberChange } from './autoscaler-limits.ts';
-import { missingApiProblem, NOT_FOUND, type Problem } from './autoscaler-other-metrics.ts';
+import { NOT_FOUND, otherMetricProblem, type Problem } from './autoscaler-other-metrics.ts';
 import { POD_METRICS_LIST, type PodMetrics, proposeReplicas } from './autoscaler-replicas.ts';
 
 type Own = Map<string, AutoscalerHistory>;
@@ -90,9 +90,21 @@ function autoscale(hpa: HorizontalPodAutoscaler, view: View<Own>): ReconcileResu
   if (current > 0 && current < (minReplicas ?? 1))
     return rescale(hpa, target, current, minReplicas ?? 1, `${NUMBER} below Spec.MinReplicas`, {}, [], view);
   const parsed = parseSelector(target.selector);
-  if (target.selector === '' || !parsed.ok)
-    return withoutSelector(hpa, current, parsed.ok ? undefined : parsed.error, view);
+  if (target.selector === '') {
+    const message = "the HPA target's scale is missing a selector";
+    const event = { reason: 'SelectorRequired', message: 'selector is required' };
+    return withoutScaling(hpa, current, { reason: 'InvalidSelector', message }, view, event);
+  }
+  if (!parsed.ok) {
+    const message = `couldn't convert selector into a corresponding internal selector object: ${parsed.error}`;
+    return withoutScaling(hpa, current, { reason: 'InvalidSelector', message }, view);
+  }
   const { selector } = parsed;
+  const rivals = autoscalersOf(podsOf(hpa, selector, view), hpa, view);
+  if (rivals.length > 1) {
+    const problem = `pods by selector ${target.selector} are controlled by more than one HPA (e.g. [${rivals.slice(0, 2).join(' ')}])`;
+    return withoutScaling(hpa, current, { reason: 'AmbiguousSelector', message: problem }, view);
+  }
   const asks = hpa.spec.metrics?.some(({ type }) => type === 'Resource' || type === 'ContainerResource') === true;
   if (view.readReply === undefined && asks) return { writes: [], read: metricsRequest(hpa, selector) };
   return byMetrics(hpa, target, current, selector, view);
@@ -106,21 +118,31 @@ function mayScaleFromZero({ spec, status }: HorizontalPodAutoscaler): boolean {
   return spec.minReplicas !== 0 || (spec.metrics ?? []).some(({ type }) => type === 'Object' || type === 'External');
 }
 
-/** The scale of a custom resource may have no selector, or one that does not parse. */
-function withoutSelector(
+function podsOf({ metadata }: HorizontalPodAutoscaler, selector: Selector, view: View): Pod[] {
+  const all = view.byIndex('pods', 'byNamespace', metadata.namespace ?? '');
+  return all.filter((pod) => matchesSelector(selector, pod.metadata.labels));
+}
+
+/** The keys of all autoscalers whose targets select one of these pods. */
+function autoscalersOf(pods: readonly Pod[], { metadata }: HorizontalPodAutoscaler, view: View): string[] {
+  return [...view.list('horizontalpodautoscalers')].flatMap((other) => {
+    const target = other.metadata.namespace === metadata.namespace ? targetOf(other, view) : '';
+    const parsed = typeof target === 'string' || target.selector === '' ? undefined : parseSelector(target.selector);
+    return parsed?.ok && pods.some((pod) => matchesSelector(parsed.selector, pod.metadata.labels)) ? keyOf(other) : [];
+  });
+}
+
+/** The target's selector is missing, does not parse, or selects the pods of another autoscaler too. */
+function withoutScaling(
   hpa: HorizontalPodAutoscaler,
   current: number,
-  error: string | undefined,
+  why: Pick<EventSpec, 'reason' | 'message'>,
   view: View,
+  event = why,
 ): ReconcileResult {
-  const unparsed = `couldn't convert selector into a corresponding internal selector object: ${error}`;
-  const [reason, problem, message] =
-    error === undefined
-      ? ['SelectorRequired', 'selector is required', "the HPA target's scale is missing a selector"]
-      : ['InvalidSelector', unparsed, unparsed];
-  const inactive: NewCondition = { type: 'ScalingActive', status: 'False', reason: 'InvalidSelector', message };
-  const events = [reason, 'FailedComputeMetricsReplicas'].map(
-    (reason): EventSpec => ({ about: referenceTo(hpa), type: 'Warning', reason, message: problem }),
+  const inactive: NewCondition = { type: 'ScalingActive', status: 'False', ...why };
+  const events = [event.reason, 'FailedComputeMetricsReplicas'].map(
+    (reason): EventSpec => ({ about: referenceTo(hpa), type: 'Warning', reason, message: event.message }),
   );
   return { writes: updateStatus(hpa, { currentReplicas: current }, [ABLE, inactive], view), events };
 }
@@ -134,15 +156,13 @@ function byMetrics(
   view: View<Own>,
 ): ReconcileResult {
   const about = referenceTo(hpa);
-  const pods = view
-    .byIndex('pods', 'byNamespace', hpa.metadata.namespace ?? '')
-    .filter(({ metadata }) => matchesSelector(selector, metadata.labels));
+  const pods = podsOf(hpa, selector, view);
   const metrics = hpa.spec.metrics ?? [];
   const results = metrics.map((metric) => {
     const source = metric.resource ?? metric.containerResource;
     return source
       ? evaluateMetric(source, pods, current, view)
-      : missingApiProblem(metric, hpa.metadata.namespace ?? '');
+      : otherMetricProblem(metric, hpa.metadata.namespace ?? '', view.list('apiservices'));
   });
   const problems = results.flatMap((result) => ('problem' in result ? [result] : []));
   const proposals = results.flatMap((result) => ('problem' in result ? [] : [result]));

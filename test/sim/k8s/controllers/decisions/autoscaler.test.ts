@@ -289,3 +289,25 @@ it.each<[string, Patch, Load[], string[]]>([
   const all = conditionsIn(start(patch, loads).sync().status);
   expect(all.filter((text) => /^(ScalingActive|ScaledToZero)/.test(text))).toEqual(expected);
 });
+
+it('two autoscalers of the same pods both stop scaling', () => {
+  const { put, sync } = start({}, [100, 100]);
+  put(hpa(meta({ name: 'second' })));
+  for (const { actions, events, status } of [sync(), sync('default/second')]) {
+    expect(actions).toEqual([]);
+    expect(conditionsIn(status)).toContain('ScalingActive False AmbiguousSelector');
+    expect(events[0]).toContain('more than one HPA (e.g. [default/web default/second])');
+  }
+});
+
+it('an autoscaler says that it does not read an API of custom metrics', () => {
+  const { put, sync } = start(measuring(other('Pods')), [100]);
+  const group = 'custom.metrics.k8s.io';
+  put({
+    apiVersion: 'apiregistration.k8s.io/v1',
+    kind: 'APIService',
+    metadata: { name: `v1.${group}` },
+    spec: { group },
+  });
+  expect(sync().events[0]).toBe('Warning FailedGetPodsMetric not simulated: autoscaling by custom metrics');
+});

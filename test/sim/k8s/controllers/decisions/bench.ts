@@ -92,6 +92,7 @@ export function bench(name: string, objects: readonly KubeObject[], settings: Se
     /** Reconciles again, with the reply to the read of the last reconcile. */
     resume: (key: string, reply: ApiReply) =>
       outcomeOf(controller.reconcile(key, viewOf(me, io, controller, '', reply))),
+    cacheProblem: () => controller.cacheProblem?.(view),
     periodicKeys: () => controller.every?.keys(view) ?? [],
     delayMs: (resource: ResourceName, key = 'default/web') => controller.delayMs?.(resource, key, view),
   };
@@ -118,7 +119,9 @@ export function startsOn(name: string, object: KubeObject): boolean | undefined 
 
 /** Why the controller refuses these flags. */
 export function flagProblem(name: string, flags: readonly string[], files: readonly string[] = []): string | undefined {
-  return controllerNamed(`${name}-controller`).flagProblem?.(flagsOf(flags), (path) => files.includes(path));
+  return controllerNamed(`${name}-controller`).flagProblem?.(flagsOf(flags), (path) =>
+    files.includes(path) ? '' : undefined,
+  );
 }
 
 function resourceOf({ apiVersion, kind }: KubeObject): ResourceName {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { encodeBase64 } from '../../../../../src/sim/lib/base64.ts';
 import { signingRequestPem } from '../../../../../src/sim/lib/certificates/certificate.ts';
-import { answer, conditionsIn, queued, refusal, type Settings, sync } from './bench.ts';
+import { answer, conditionsIn, flagProblem, queued, refusal, type Settings, sync } from './bench.ts';
 import {
   ago,
   condition,
@@ -129,4 +129,12 @@ describe('a bootstrap token', () => {
     expect(Object.keys(signed['data'] as object)).toEqual(['kubeconfig', 'jws-kubeconfig-a', 'jws-kubeconfig-b']);
     for (const done of [signed, info({})]) expect(sync('bootstrap-signer', [done, ...tokens]).writes).toEqual([]);
   });
+});
+
+it.each([
+  [['/ca.crt'], 'open /ca.key: no such file or directory'],
+  [['/ca.crt', '/ca.key'], 'tls: failed to find any PEM data in certificate input'],
+])('the signer does not start with the empty files %j', (files, problem) => {
+  const flags = ['--cluster-signing-cert-file=/ca.crt', '--cluster-signing-key-file=/ca.key'];
+  expect(flagProblem('certificatesigningrequest-signing', flags, files)).toContain(problem);
 });

@@ -30,6 +30,14 @@ describe('the pod ranges of nodes', () => {
   });
 
   const holding = (name: string, podCIDR: string) => node(name, spec({ podCIDR, podCIDRs: [podCIDR] }));
+  it.each([
+    ['10.0.0.0/16', undefined],
+    ['10.9.0.0/16', expect.stringContaining('cidr 10.0.1.0/24 is out the range of cluster cidr 10.9.0.0/16')],
+  ])('must lie in --cluster-cidr=%s when the manager starts', (range, problem) => {
+    const { cacheProblem } = bench('node-ipam', [holding('a', '10.0.1.0/24')], { flags: allocating(range) });
+    expect(cacheProblem()).toEqual(problem);
+  });
+
   it.each<[string, string[], KubeObject[], string[] | undefined]>([
     ['are not assigned without the flag', ['--cluster-cidr=10.0.0.0/16'], [], undefined],
     [
