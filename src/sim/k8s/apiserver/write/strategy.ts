@@ -12,6 +12,7 @@ import { validateAdminAccess } from '../../api/validation/devices/admin-access.t
 import type { ApiRequest, Change, Server } from '../memory.ts';
 import { isDryRun, kindOf, warn } from '../request.ts';
 import { cached } from '../watch/watch-cache.ts';
+import { claimStatusErrors } from './claim-status-rights.ts';
 import { podCertificateErrors } from './pod-certificate-answer.ts';
 import { privilegedContainers } from './privileged-containers.ts';
 import { allocateService } from './service-allocation.ts';
@@ -56,6 +57,7 @@ export function prepare(server: Server, request: ApiRequest, kind: Kind, change:
     case 'status':
       return validated({ object: kind.prepareStatusUpdate(object, old, formatTime(io.wallMs())) }, (updated) => [
         ...adminAccessErrors(updated, old),
+        ...claimStatusErrors(me, request, updated, old),
         ...kind.validateStatusUpdate(updated, old, addWarning),
         ...podCertificateErrors(server, request.attributes.user, updated, old),
       ]);

@@ -4,6 +4,7 @@ import type { PodCertificateRequest } from '../../types.ts';
 import { outcomeOf } from '../../validation/certificates/pod-certificate-status.ts';
 import {
   DAY_SECONDS,
+  uncheckedKeyWarnings,
   validatePodCertificateRequest,
 } from '../../validation/certificates/pod-certificate-validation.ts';
 import { immutableSpec } from '../../validation/internal-form.ts';
@@ -28,6 +29,7 @@ export const podcertificaterequests = defineKind<PodCertificateRequest>({
   validate: validatePodCertificateRequest,
   validateUpdate: immutableSpec('certificates.PodCertificateRequestSpec'),
   revalidateOnUpdate: false,
+  warnings: uncheckedKeyWarnings,
   prepareStatusUpdate: withOldMetadata,
   columns: columns('Name,PodName,ServiceAccountName,NodeName,SignerName,State,UnverifiedUserAnnotations'),
   row: (request) => [

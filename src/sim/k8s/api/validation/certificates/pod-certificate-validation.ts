@@ -67,6 +67,11 @@ export function requestedKeyId(request: PodCertificateRequest): string | undefin
   return parseSigningRequest(stubPem(request))?.keyId;
 }
 
+export function uncheckedKeyWarnings(request: PodCertificateRequest, old?: PodCertificateRequest): string[] {
+  const isChecked = old !== undefined || keyInfoOf(requestedKeyId(request) ?? '') !== undefined;
+  return isChecked ? [] : ['not simulated: checking the type and size of a key from the simulated openssl'];
+}
+
 function stubError(request: PodCertificateRequest): FieldError | undefined {
   const { length } = stubOf(request);
   if (length === 0)
