@@ -1,7 +1,7 @@
 /** Decides the next steps of cert-manager's controller for an object. */
 
 import type { HttpRequest } from '../../k8s/api/http.ts';
-import type { KubeObject, StringMap } from '../../k8s/api/types.ts';
+import type { KubeObject } from '../../k8s/api/types.ts';
 import type { InformerSet } from '../../k8s/client/informer.ts';
 import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
 import {
@@ -12,7 +12,10 @@ import {
   privateKeyPem,
   signingRequestPem,
 } from '../../lib/certificates/certificate.ts';
+import { record } from '../../lib/fields.ts';
 import { durationMs, formatTime, rfc1123 } from '../../lib/time/time.ts';
+import { type CertificateSpec, changedFields, type IssuerRef, issuerName, type RequestSpec } from './specs.ts';
+import { SHORTEST_DURATION_MS, unsimulatedAnnotations, unsimulatedFields } from './unsimulated.ts';
 
 export type CertManagerCaches = InformerSet<
   'certificates' | 'clusterissuers' | 'ingresses' | 'issuers' | 'requests' | 'secrets'
@@ -48,46 +51,11 @@ interface Condition {
   readonly message: string;
 }
 
-interface IssuerRef {
-  readonly name: string;
-  readonly kind?: string;
-}
-
-interface CertificateSpec {
-  readonly secretName: string;
-  readonly issuerRef: IssuerRef;
-  readonly dnsNames?: readonly string[];
-  readonly ipAddresses?: readonly string[];
-  readonly commonName?: string;
-  readonly isCA?: boolean;
-  /** Duration such as `2160h`. */
-  readonly duration?: string;
-  readonly renewBefore?: string;
-  readonly renewBeforePercentage?: number;
-  readonly subject?: { readonly organizations?: readonly string[] };
-  readonly usages?: readonly string[];
-  readonly secretTemplate?: { readonly labels?: StringMap; readonly annotations?: StringMap };
-}
-
-/** The fields of a Certificate that have an effect. */
-const SIMULATED =
-  /^(secretName|issuerRef|dnsNames|ipAddresses|commonName|isCA|duration|renewBefore(Percentage)?|subject\.organizations|usages|secretTemplate)$/;
-
-interface RequestSpec {
-  readonly request: string;
-  readonly issuerRef: IssuerRef;
-  readonly isCA?: boolean;
-  readonly duration?: string;
-  readonly usages?: readonly string[];
-}
-
 const DEFAULT_DURATION_MS = 90 * 24 * 3_600_000;
-/** The real webhook refuses less. */
-const SHORTEST_DURATION_MS = 3_600_000;
 const GROUP = '/apis/cert-manager.io/v1';
 
 const specOf = <Spec>(object: KubeObject) => object['spec'] as Spec;
-const statusOf = (object: KubeObject) => (object['status'] ?? {}) as { readonly conditions?: readonly (Condition & { readonly lastTransitionTime?: string })[]; readonly certificate?: string; readonly ca?: string; readonly revision?: number; readonly renewalTime?: string }; // biome-ignore format: a type
+const statusOf = (object: KubeObject) => (object['status'] ?? {}) as { readonly conditions?: readonly (Condition & { readonly lastTransitionTime?: string; readonly observedGeneration?: number })[]; readonly certificate?: string; readonly ca?: string; readonly revision?: number; readonly renewalTime?: string }; // biome-ignore format: a type
 const keyOf = ({ metadata }: KubeObject) => `${metadata.namespace ?? ''}/${metadata.name}`.replace(/^\//, '');
 const isTrue = (object: KubeObject, type: string) => statusOf(object).conditions?.some((one) => one.type === type && one.status === 'True') === true; // biome-ignore format: one expression
 
@@ -144,8 +112,8 @@ function statusSteps(
 }
 
 function issuerSteps(issuer: KubeObject, context: ReconcileContext): IssuanceStep[] {
-  const { namespace, name } = issuer.metadata;
-  const spec = specOf<{ readonly selfSigned?: object; readonly ca?: { readonly secretName: string }; readonly acme?: { readonly server: string } }>(issuer); // biome-ignore format: a type
+  const { namespace } = issuer.metadata;
+  const spec = specOf<{ readonly selfSigned?: object; readonly ca?: { readonly secretName: string } }>(issuer); // biome-ignore format: a type
   const resource = namespace === undefined ? 'clusterissuers' : 'issuers';
   const ready = (status: 'True' | 'False', reason: string, message: string): Condition[] => [{ type: 'Ready', status, reason, message }]; // biome-ignore format: one expression
   if (spec.selfSigned !== undefined) return statusSteps(resource, issuer, ready('True', 'IsReady', ''), context);
@@ -155,10 +123,8 @@ function issuerSteps(issuer: KubeObject, context: ReconcileContext): IssuanceSte
     const conditions = secret === undefined ? ready('False', 'ErrGetKeyPair', why) : ready('True', 'KeyPairVerified', 'Signing CA verified'); // biome-ignore format: one expression
     return statusSteps(resource, issuer, conditions, context);
   }
-  // The simulated cluster has no internet, so ACME servers are unreachable.
-  const host = /^https?:\/\/([^/:]+)/.exec(spec.acme?.server ?? '')?.[1] ?? name;
-  const why = `Failed to register ACME account: Get "${spec.acme?.server}": dial tcp: lookup ${host}: no such host`;
-  return statusSteps(resource, issuer, ready('False', 'ErrRegisterACMEAccount', why), context);
+  const why = `not simulated: issuers of the type ${Object.keys(record(issuer, 'spec')).join(', ')}; only selfSigned and ca`;
+  return statusSteps(resource, issuer, ready('False', 'NotSimulated', why), context);
 }
 
 function issuerOf(
@@ -174,12 +140,24 @@ function issuerOf(
 const decoded = (secret: KubeObject | undefined, key: string) => decodeBase64(((secret?.['data'] ?? {}) as Record<string, string>)[key] ?? '') ?? ''; // biome-ignore format: one expression
 
 const namesOf = ({ dnsNames = [], ipAddresses = [] }: CertificateSpec) => [...dnsNames, ...ipAddresses];
-const issuerName = ({ kind = 'Issuer', name }: IssuerRef) => `${kind}.cert-manager.io/${name}`;
+
+/** The request from which the Secret has its certificate. The status counts it only a moment later. */
+function currentRequest(
+  certificate: KubeObject,
+  secret: KubeObject | undefined,
+  { caches }: ReconcileContext,
+): KubeObject | undefined {
+  const next = nextRevision(certificate);
+  return [next, next - 1]
+    .map((revision) => caches.requests.objects.get(`${keyOf(certificate)}-${revision}`))
+    .find((request) => request && decodeBase64(statusOf(request).certificate ?? '') === decoded(secret, 'tls.crt'));
+}
 
 /** Why a certificate must be issued; undefined if its Secret contains a valid one. */
 function issuingReason(
   spec: CertificateSpec,
   secret: KubeObject | undefined,
+  request: KubeObject | undefined,
   nowMs: number,
 ): readonly [string, string] | undefined {
   if (secret === undefined) return ['DoesNotExist', 'Issuing certificate as Secret does not exist'];
@@ -190,7 +168,10 @@ function issuingReason(
   const earlier = issuerName(name === undefined ? spec.issuerRef : { name, kind: kind || 'Issuer' });
   if (earlier !== issuerName(spec.issuerRef))
     return ['IncorrectIssuer', `Issuing certificate as Secret was previously issued by "${earlier}"`];
-  if (namesOf(spec).join() !== certificate.sans.join()) return ['SecretMismatch', 'Existing issued Secret is not up to date for spec: [spec.dnsNames]']; // biome-ignore format: a message
+  const changed = request === undefined ? [] : changedFields(specOf<RequestSpec>(request), spec);
+  if (changed.length > 0)
+    return ['RequestChanged', `Fields on existing CertificateRequest resource not up to date: [${changed.join(' ')}]`];
+  if (request === undefined && namesOf(spec).join() !== certificate.sans.join()) return ['SecretMismatch', 'Existing issued Secret is not up to date for spec: [spec.dnsNames]']; // biome-ignore format: a message
   const renewal = renewalMs(certificate, spec);
   if (nowMs >= renewal) return ['Renewing', `Renewing certificate as renewal was scheduled at ${formatTime(renewal)}`]; // biome-ignore format: a message
   return undefined;
@@ -209,16 +190,9 @@ function renewalMs(
   return Math.max(renewal - (renewal % 1_000), notBefore + 1_000);
 }
 
-function notSimulatedEvents(certificate: KubeObject): IssuanceStep[] {
-  const { subject, ...spec } = specOf<CertificateSpec>(certificate);
-  const fields = [...Object.keys(spec), ...Object.keys(subject ?? {}).map((field) => `subject.${field}`)];
-  const message = fields
-    .filter((field) => !SIMULATED.test(field))
-    .map((field) => `spec.${field}`)
-    .join(', ');
-  return message === ''
-    ? []
-    : [event('certificates-trigger', certificate, 'NotSimulated', `not simulated: ${message}`, 'Warning')];
+function notSimulatedEvents(object: KubeObject, names: readonly string[]): IssuanceStep[] {
+  const message = `not simulated: ${names.join(', ')}`;
+  return names.length === 0 ? [] : [event('certificates-trigger', object, 'NotSimulated', message, 'Warning')];
 }
 
 function certificateSteps(certificate: KubeObject, context: ReconcileContext): IssuanceStep[] {
@@ -226,7 +200,7 @@ function certificateSteps(certificate: KubeObject, context: ReconcileContext): I
   const { namespace = '', name } = certificate.metadata;
   const spec = specOf<CertificateSpec>(certificate);
   const secret = caches.secrets.objects.get(`${namespace}/${spec.secretName}`);
-  const why = issuingReason(spec, secret, nowMs);
+  const why = issuingReason(spec, secret, currentRequest(certificate, secret, context), nowMs);
   if (why === undefined) return readySteps(certificate, secret, context);
   const [reason, message] = why;
   const request = caches.requests.objects.get(`${namespace}/${name}-${nextRevision(certificate)}`);
@@ -235,7 +209,7 @@ function certificateSteps(certificate: KubeObject, context: ReconcileContext): I
     // During a renewal, the old certificate stays Ready.
     const conditions = reason === 'Renewing' ? [issuing] : [issuing, { ...issuing, type: 'Ready', status: 'False' } as const]; // biome-ignore format: one list
     return [
-      ...notSimulatedEvents(certificate),
+      ...notSimulatedEvents(certificate, unsimulatedFields(certificate)),
       event('certificates-trigger', certificate, 'Issuing', message),
       event(
         'certificates-key-manager',
@@ -253,7 +227,7 @@ function certificateSteps(certificate: KubeObject, context: ReconcileContext): I
       { kind: 'write', request: newRequest(certificate, context) },
     ];
   }
-  if (isOutdated(specOf<RequestSpec>(request), spec)) {
+  if (changedFields(specOf<RequestSpec>(request), spec).length > 0) {
     const path = `${GROUP}/namespaces/${namespace}/certificaterequests/${request.metadata.name}`;
     return [{ kind: 'write', request: { method: 'DELETE', path } }];
   }
@@ -279,12 +253,6 @@ function expirySteps(
   );
 }
 
-/** Whether the Certificate has changed since this request was made. */
-function isOutdated({ issuerRef, request }: RequestSpec, spec: CertificateSpec): boolean {
-  const { sans = namesOf(spec) } = parseSigningRequest(decodeBase64(request) ?? '') ?? {};
-  return issuerName(issuerRef) !== issuerName(spec.issuerRef) || sans.join() !== namesOf(spec).join();
-}
-
 /** Updates the status of a certificate whose Secret is valid. */
 function readySteps(
   certificate: KubeObject,
@@ -297,7 +265,11 @@ function readySteps(
   const later: IssuanceStep = { kind: 'later', delayMs: renewal - context.nowMs };
   const isIssuing = isTrue(certificate, 'Issuing');
   const isReported = statusOf(certificate).renewalTime === formatTime(renewal);
-  if (isTrue(certificate, 'Ready') && !isIssuing && isReported) return [later];
+  const { conditions = [] } = statusOf(certificate);
+  const isEdited =
+    conditions.find(({ type }) => type === 'Ready')?.observedGeneration !== certificate.metadata.generation;
+  const template = templateSteps(certificate, secret, isEdited);
+  if (isTrue(certificate, 'Ready') && !isIssuing && isReported && !isEdited) return [...template, later];
   const ready: Condition = { type: 'Ready', status: 'True', reason: 'Ready', message: 'Certificate is up to date and has not expired' }; // biome-ignore format: one object
   const status = {
     notBefore: formatTime(issued.notBefore),
@@ -305,7 +277,29 @@ function readySteps(
     renewalTime: formatTime(renewal),
     ...(isIssuing && { revision: nextRevision(certificate) }),
   };
-  return [...statusSteps('certificates', withoutIssuing(certificate), [ready], context, status), later];
+  return [
+    ...notSimulatedEvents(certificate, isEdited && !isIssuing ? unsimulatedFields(certificate) : []),
+    ...template,
+    ...statusSteps('certificates', withoutIssuing(certificate), [ready], context, status),
+    later,
+  ];
+}
+
+/** Server-side apply also removes the labels and annotations that the template no longer has. */
+function templateSteps(certificate: KubeObject, secret: KubeObject | undefined, isEdited: boolean): IssuanceStep[] {
+  const { secretName: name, secretTemplate = {} } = specOf<CertificateSpec>(certificate);
+  const lacks = (field: 'labels' | 'annotations') =>
+    Object.entries(secretTemplate[field] ?? {}).some(([key, value]) => secret?.metadata[field]?.[key] !== value);
+  if (!isEdited && !lacks('labels') && !lacks('annotations')) return [];
+  const { labels, annotations } = secretTemplate;
+  const request: HttpRequest = {
+    method: 'PATCH',
+    path: `/api/v1/namespaces/${certificate.metadata.namespace}/secrets/${name}`,
+    query: { fieldManager: 'cert-manager-certificates-issuing', force: 'true' },
+    contentType: 'application/apply-patch+yaml',
+    body: { apiVersion: 'v1', kind: 'Secret', metadata: { name, uid: secret?.metadata.uid, labels, annotations } },
+  };
+  return [{ kind: 'write', request }];
 }
 
 function withoutIssuing(certificate: KubeObject): KubeObject {
@@ -379,20 +373,19 @@ function storeCertificate(
   { keys }: ReconcileContext,
 ): IssuanceStep[] {
   const { namespace = '', name } = certificate.metadata;
-  const { secretName, issuerRef, dnsNames = [], secretTemplate } = specOf<CertificateSpec>(certificate);
+  const { secretName, issuerRef, dnsNames = [] } = specOf<CertificateSpec>(certificate);
   const { certificate: pem = '', ca = '' } = statusOf(request);
   const keyId = keys.get(keyOf(certificate));
   // The private key is only in memory, so a request whose key was lost in a restart is deleted.
   if (keyId === undefined) return [{ kind: 'write', request: { method: 'DELETE', path: `${GROUP}/namespaces/${namespace}/certificaterequests/${request.metadata.name}` } }]; // biome-ignore format: one list
   const annotations = {
-    ...secretTemplate?.annotations,
     'cert-manager.io/alt-names': dnsNames.join(','),
     'cert-manager.io/certificate-name': name,
     'cert-manager.io/issuer-kind': issuerRef.kind ?? 'Issuer',
     'cert-manager.io/issuer-name': issuerRef.name,
   };
   const data = { 'ca.crt': ca, 'tls.crt': pem, 'tls.key': encodeBase64(privateKeyPem(keyId)) };
-  const labels = { ...secretTemplate?.labels, 'controller.cert-manager.io/fao': 'true' };
+  const labels = { 'controller.cert-manager.io/fao': 'true' };
   const path = `/api/v1/namespaces/${namespace}/secrets`;
   const body = { apiVersion: 'v1', kind: 'Secret', metadata: { name: secretName, namespace, annotations, labels }, type: 'kubernetes.io/tls', data }; // biome-ignore format: one object
   const write: HttpRequest =
@@ -474,7 +467,7 @@ function ingressSteps(ingress: KubeObject, { caches }: ReconcileContext): Issuan
     controller: true,
     blockOwnerDeletion: true,
   };
-  return tls.flatMap(({ hosts = [], secretName = '' }, index): IssuanceStep[] => {
+  const steps = tls.flatMap(({ hosts = [], secretName = '' }, index): IssuanceStep[] => {
     if (secretName === '') return [];
     const existing = caches.certificates.objects.get(`${namespace}/${secretName}`);
     // Of several entries with one Secret, the first decides.
@@ -491,6 +484,7 @@ function ingressSteps(ingress: KubeObject, { caches }: ReconcileContext): Issuan
       event('ingress-shim', ingress, 'CreateCertificate', `Successfully created Certificate "${secretName}"`),
     ];
   });
+  return [...notSimulatedEvents(ingress, unsimulatedAnnotations(ingress)), ...steps];
 }
 
 /** The Certificate of an Ingress follows its hosts and its issuer. */
