@@ -12,6 +12,10 @@ import type { ClusterSpec, FlaggedComponent, HostSpec } from '../spec/spec.ts';
 
 export interface ClusterConfiguration {
   readonly kubernetesVersion: string;
+  /** Of the kubeadm that is running, whose release decides on etcd, CoreDNS and pause. Default: `kubernetesVersion`. Not stored. */
+  readonly kubeadmVersion?: string;
+  /** This machine has the CA's certificate without its key. Not stored. */
+  readonly hasExternalCa?: boolean;
   /** `host:port` of all API servers together; '' if the cluster has no such address. */
   readonly controlPlaneEndpoint: string;
   readonly imageRepository: string;
@@ -22,7 +26,7 @@ export interface ClusterConfiguration {
   readonly dnsDomain: string;
   /** Additional names of the API server's certificate. */
   readonly certSans: readonly string[];
-  readonly extraArgs: Readonly<Partial<Record<FlaggedComponent, Readonly<Record<string, string>>>>>;
+  readonly extraArgs: Readonly<Partial<Record<FlaggedComponent, ExtraArgs>>>;
   readonly extraVolumes?: Readonly<Partial<Record<FlaggedComponent, readonly ExtraVolume[]>>>;
   /** Environment variables, as in a container. */
   readonly extraEnvs?: Readonly<Partial<Record<FlaggedComponent, readonly object[]>>>;
@@ -34,6 +38,13 @@ export interface ClusterConfiguration {
   readonly dns?: OwnImage & { readonly disabled?: true | undefined };
   readonly proxy?: { readonly disabled?: true | undefined };
   readonly etcd?: OwnImage & { readonly serverCertSANs?: readonly string[]; readonly peerCertSANs?: readonly string[] };
+}
+
+/** Flags without their dashes. One that is given several times has a list. */
+export type ExtraArgs = Readonly<Record<string, string | readonly string[]>>;
+
+export function listOfArgs(args: ExtraArgs = {}): { readonly name: string; readonly value: string }[] {
+  return Object.entries(args).flatMap(([name, values]) => [values].flat().map((value) => ({ name, value })));
 }
 
 /** A path of the machine that a component of the control plane mounts. */
@@ -85,7 +96,7 @@ export function localServer({ ip, port = API_PORT }: ControlPlaneNode): string {
 }
 
 export function etcdDataDir({ extraArgs }: ClusterConfiguration): string {
-  return extraArgs.etcd?.['data-dir'] ?? '/var/lib/etcd';
+  return listOfArgs(extraArgs.etcd).findLast(({ name }) => name === 'data-dir')?.value ?? '/var/lib/etcd';
 }
 
 export interface ClusterImages {
@@ -102,10 +113,14 @@ export interface ClusterImages {
 export function imagesOf({
   imageRepository: from,
   kubernetesVersion,
+  kubeadmVersion = kubernetesVersion,
   dns,
   etcd,
-}: Pick<ClusterConfiguration, 'imageRepository' | 'kubernetesVersion' | 'dns' | 'etcd'>): ClusterImages {
-  const release = releaseOf(kubernetesVersion);
+}: Pick<
+  ClusterConfiguration,
+  'imageRepository' | 'kubernetesVersion' | 'kubeadmVersion' | 'dns' | 'etcd'
+>): ClusterImages {
+  const release = releaseOf(kubeadmVersion);
   const dnsFrom = dns?.imageRepository ?? from;
   return {
     apiServer: `${from}/kube-apiserver:${kubernetesVersion}`,
@@ -121,9 +136,9 @@ export function imagesOf({
 /** The text in the ConfigMap. */
 export function configurationText(configuration: ClusterConfiguration): string {
   const extras = (component: FlaggedComponent) => {
-    const flags = Object.entries(configuration.extraArgs[component] ?? {});
+    const flags = listOfArgs(configuration.extraArgs[component]);
     return {
-      extraArgs: flags.length === 0 ? undefined : flags.map(([name, value]) => ({ name, value })),
+      extraArgs: flags.length === 0 ? undefined : flags,
       extraEnvs: configuration.extraEnvs?.[component],
       extraVolumes: configuration.extraVolumes?.[component],
     };

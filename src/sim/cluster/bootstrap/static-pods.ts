@@ -10,8 +10,10 @@ import {
   CLUSTER_NAME,
   type ClusterConfiguration,
   type ControlPlaneNode,
+  type ExtraArgs,
   etcdDataDir,
   imagesOf,
+  listOfArgs,
   localServer,
 } from './configuration.ts';
 import { PKI } from './pki.ts';
@@ -133,8 +135,8 @@ function controllerManager(cluster: ClusterConfiguration): Component {
       'bind-address': '127.0.0.1',
       'client-ca-file': `${PKI}/ca.crt`,
       'cluster-name': cluster.clusterName ?? CLUSTER_NAME,
-      'cluster-signing-cert-file': `${PKI}/ca.crt`,
-      'cluster-signing-key-file': `${PKI}/ca.key`,
+      'cluster-signing-cert-file': cluster.hasExternalCa ? '' : `${PKI}/ca.crt`,
+      'cluster-signing-key-file': cluster.hasExternalCa ? '' : `${PKI}/ca.key`,
       controllers: '*,bootstrapsigner,tokencleaner',
       kubeconfig,
       'leader-elect': 'true',
@@ -305,10 +307,10 @@ function httpProbe(
 }
 
 /** kubeadm's flags sorted by name, then those of the spec, which override kubeadm's. */
-function argumentsOf(flags: Readonly<Record<string, string>>, overrides: Readonly<Record<string, string>>): string[] {
+function argumentsOf(flags: Readonly<Record<string, string>>, overrides: ExtraArgs): string[] {
   const own = Object.keys(flags)
     .filter((name) => !Object.hasOwn(overrides, name))
     .sort()
     .map((name) => `--${name}=${flags[name]}`);
-  return [...own, ...Object.entries(overrides).map(([name, value]) => `--${name}=${value}`)];
+  return [...own, ...listOfArgs(overrides).map(({ name, value }) => `--${name}=${value}`)];
 }

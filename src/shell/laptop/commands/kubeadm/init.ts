@@ -45,7 +45,7 @@ import {
   writeKubeletConfiguration,
   writeKubeletFlags,
 } from './node-files.ts';
-import { INIT_FLAGS, type InitOptions, parseDocument, readInitOptions } from './options.ts';
+import { INIT_FLAGS, type InitOptions, notSimulatedError, parseDocument, readInitOptions } from './options.ts';
 import { type Patcher, patcherOf } from './patches.ts';
 import { checkForInit, report } from './preflight.ts';
 import { newToken, tokenSecret } from './token.ts';
@@ -243,6 +243,7 @@ async function preflight({ io, cluster, node, ignored, isDryRun }: InitRun): Pro
 }
 
 function kubeconfigFile({ io, keys, cluster, node, directories }: InitRun, name: string): void {
+  if (cluster.hasExternalCa) throw notSimulatedError('kubeadm init with an external CA');
   const pki = pkiOf(io, directories.pki);
   if (pki.ca.key === '')
     throw new KubectlError(

@@ -3,7 +3,12 @@
  * @source cmd/kubeadm/app/phases/{certs/certs.go,kubeconfig/kubeconfig.go,kubelet/*.go}
  */
 
-import type { ClusterConfiguration, ControlPlaneNode } from '../../../../sim/cluster/bootstrap/configuration.ts';
+import {
+  type ClusterConfiguration,
+  type ControlPlaneNode,
+  type ExtraArgs,
+  listOfArgs,
+} from '../../../../sim/cluster/bootstrap/configuration.ts';
 import {
   type ClusterPki,
   clusterPki,
@@ -18,8 +23,10 @@ import { KubectlError } from '../../../../sim/k8s/kubectl/errors.ts';
 import { nextFloat, randomStream } from '../../../../sim/kernel/random.ts';
 import type { Authority } from '../../../../sim/lib/certificates/certificate.ts';
 import { newKeyId, parseCertificates, tokenKeyPair } from '../../../../sim/lib/certificates/certificate.ts';
+import { compareText } from '../../../../sim/lib/fields.ts';
 import type { CommandIo } from '../../context/command.ts';
 import { machineOf } from '../../context/machine-state.ts';
+import { notSimulatedError } from './options.ts';
 import type { Patcher } from './patches.ts';
 
 /** Where kubeadm writes. A dry run has one temporary directory for everything. */
@@ -141,6 +148,7 @@ function makeLeaf(io: CommandIo, keys: KeySource, leaf: LeafCertificate, owner: 
     return;
   }
   if (authority.key === '') {
+    if (authority.certificate !== '') throw notSimulatedError('kubeadm init with an external CA');
     const file = `${PKI}/${AUTHORITIES.find(({ pki }) => pki === leaf.ca)?.path}.crt`;
     throw new KubectlError(
       `couldn't load CA certificate: couldn't load the certificate file ${file}: open ${file}: no such file or directory`,
@@ -190,14 +198,16 @@ export function writeKubeconfig(io: CommandIo, path: string, content: string): v
 export function writeKubeletFlags(
   io: CommandIo,
   nodeName: string,
-  extraArgs: Readonly<Record<string, string>> = {},
+  extraArgs: ExtraArgs = {},
   directory = REAL_DIRECTORIES.kubelet,
 ): void {
   const path = `${directory}/kubeadm-flags.env`;
   const args = { ...(nodeName === io.host ? {} : { 'hostname-override': nodeName }), ...extraArgs };
-  const words = Object.entries(args).map(([name, value]) => `--${name}=${value}`);
+  const words = listOfArgs(args)
+    .sort((a, b) => compareText(a.name, b.name))
+    .map(({ name, value }) => `--${name}=${value}`);
   io.stdout(`[kubelet-start] Writing kubelet environment file with flags to file "${path}"\n`);
-  writeFile(io, path, `KUBELET_KUBEADM_ARGS="${words.sort().join(' ')}"\n`);
+  writeFile(io, path, `KUBELET_KUBEADM_ARGS="${words.join(' ')}"\n`);
 }
 
 /** The machine's own settings are a patch of the cluster's KubeletConfiguration. */

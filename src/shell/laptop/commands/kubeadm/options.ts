@@ -6,9 +6,11 @@
 import type {
   ClusterConfiguration,
   ControlPlaneNode,
+  ExtraArgs,
   ExtraVolume,
   OwnImage,
 } from '../../../../sim/cluster/bootstrap/configuration.ts';
+import { PKI } from '../../../../sim/cluster/bootstrap/pki.ts';
 import { strictDecodingError, unknownField } from '../../../../sim/k8s/api/encoding/decode.ts';
 import { readDocument, readYamlDocument, type VersionedDocument } from '../../../../sim/k8s/api/encoding/document.ts';
 import { aggregateText, type FieldError, fieldErrorText, invalid } from '../../../../sim/k8s/api/field-error.ts';
@@ -35,7 +37,7 @@ export interface InitOptions {
   readonly cluster: ClusterConfiguration;
   readonly node: ControlPlaneNode & { readonly port: number };
   readonly taints: readonly JsonObject[];
-  readonly kubeletExtraArgs: Readonly<Record<string, string>>;
+  readonly kubeletExtraArgs: ExtraArgs;
   /** Changes of the KubeletConfiguration. */
   readonly kubelet: JsonObject;
   /** Changes of the KubeProxyConfiguration. */
@@ -115,8 +117,15 @@ export async function readInitOptions(flags: Flags, io: CommandIo): Promise<Init
   return options;
 }
 
+function ofThisMachine(io: CommandIo): Pick<ClusterConfiguration, 'kubeadmVersion' | 'hasExternalCa'> {
+  const { files } = machineOf(io);
+  const hasExternalCa = files.has(`${PKI}/ca.crt`) && !files.has(`${PKI}/ca.key`);
+  return { kubeadmVersion: versionOf(io, 'kubeadm'), hasExternalCa };
+}
+
 function clusterFromFlags(flags: Flags, io: CommandIo): ClusterConfiguration {
   return {
+    ...ofThisMachine(io),
     kubernetesVersion: chosenVersion(flags.text('kubernetes-version'), io),
     controlPlaneEndpoint: withPort(flags.text('control-plane-endpoint'), flags.number('apiserver-bind-port')),
     imageRepository: flags.text('image-repository'),
@@ -150,6 +159,7 @@ export function clusterFrom(document: JsonObject, io: CommandIo): ClusterConfigu
     );
   const disabled = (addon: string) => (at(document, addon, 'disabled') === true ? true : undefined);
   return {
+    ...ofThisMachine(io),
     kubernetesVersion: chosenVersion(text(document, 'kubernetesVersion') || 'stable-1', io),
     controlPlaneEndpoint: withPort(text(document, 'controlPlaneEndpoint'), 6_443),
     imageRepository: text(document, 'imageRepository') || 'registry.k8s.io',
@@ -209,9 +219,12 @@ function durationIn(section: JsonObject, field: string): number | undefined {
 }
 
 /** Extra arguments: a list of names and values, or a map in versions before v1beta4. */
-export function argsOf(value: unknown): Record<string, string> {
-  if (Array.isArray(value))
-    return Object.fromEntries(value.filter(isRecord).map((arg) => [text(arg, 'name'), text(arg, 'value')]));
+export function argsOf(value: unknown): ExtraArgs {
+  if (Array.isArray(value)) {
+    const valuesOf = (name: string) =>
+      value.filter((arg) => text(arg, 'name') === name).map((arg) => text(arg, 'value'));
+    return Object.fromEntries(value.filter(isRecord).map((arg) => [text(arg, 'name'), valuesOf(text(arg, 'name'))]));
+  }
   return isRecord(value) ? Object.fromEntries(Object.entries(value).map(([name, each]) => [name, String(each)])) : {};
 }
 

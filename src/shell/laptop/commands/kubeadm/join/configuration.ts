@@ -1,5 +1,6 @@
 /** The file for `kubeadm join --config`: a JoinConfiguration says the same as the flags. */
 
+import type { ExtraArgs } from '../../../../../sim/cluster/bootstrap/configuration.ts';
 import { has, objects, record, text, texts } from '../../../../../sim/lib/fields.ts';
 import type { JsonObject } from '../../../../../sim/lib/is-record.ts';
 import { argsOf } from '../options.ts';
@@ -32,7 +33,7 @@ export function joinArguments(document: JsonObject): string[] {
 }
 
 /** Flags of the kubelet that the file adds. Workers register with their taints; control planes get theirs from kubeadm. */
-export function kubeletArguments(document: JsonObject): Record<string, string> {
+export function kubeletArguments(document: JsonObject): ExtraArgs {
   const registration = record(document, 'nodeRegistration');
   const taints = objects(registration, 'taints').map(
     (taint) => `${text(taint, 'key')}=${text(taint, 'value')}:${text(taint, 'effect')}`,

@@ -6,6 +6,7 @@
 import {
   type ClusterConfiguration,
   type ControlPlaneNode,
+  type ExtraArgs,
   imagesOf,
   localServer,
   serverOf,
@@ -68,7 +69,7 @@ interface JoinRun {
   /** For the kubelet's certificate. */
   readonly ownToken: string;
   readonly isControlPlane: boolean;
-  readonly kubeletExtraArgs: Readonly<Record<string, string>>;
+  readonly kubeletExtraArgs: ExtraArgs;
   readonly node: ControlPlaneNode;
   readonly patch: Patcher;
   readonly ignored: readonly string[];

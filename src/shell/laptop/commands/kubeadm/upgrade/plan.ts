@@ -61,7 +61,7 @@ export async function planUpgrade(terminal: CommandIo, flags: Flags, given: stri
   io.stdout(configurations());
   if (structured === undefined) return;
   const availableUpgrades = targets.map((target) => {
-    const { manual, automatic } = upgradesOf(parts, cluster, target);
+    const { manual, automatic } = upgradesOf(parts, cluster, own, target);
     const kubeadm = { name: 'kubeadm', currentVersion: own, newVersion: target.kubeadm };
     return { description: target.about, components: [...manual, ...automatic, kubeadm] };
   });
@@ -115,9 +115,10 @@ interface Upgrade {
 function upgradesOf(
   parts: readonly Component[],
   cluster: string,
+  own: string,
   target: Target,
 ): Record<'manual' | 'automatic', Upgrade[]> {
-  const release = releaseOf(target.version);
+  const release = releaseOf(own);
   const rows = (name: string, to: string) =>
     parts
       .filter((part) => part.name === name)
@@ -136,7 +137,7 @@ function upgradesOf(
 }
 
 function planText(parts: readonly Component[], cluster: string, own: string, target: Target): string {
-  const { manual, automatic } = upgradesOf(parts, cluster, target);
+  const { manual, automatic } = upgradesOf(parts, cluster, own, target);
   const line = ({ name, nodeName = '', currentVersion, newVersion }: Upgrade) =>
     `${name}\t${nodeName}\t${currentVersion}\t${newVersion}\n`;
   const table = (upgrades: readonly Upgrade[]) =>

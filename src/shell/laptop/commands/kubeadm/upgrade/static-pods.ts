@@ -2,12 +2,14 @@
  * Replaces the manifests of the control plane one by one, with renewed certificates, and waits until the kubelet runs each new pod.
  * @source cmd/kubeadm/app/phases/upgrade/staticpods.go
  */
+import { etcdDataDir } from '../../../../../sim/cluster/bootstrap/configuration.ts';
 import { MANIFESTS, staticPodManifests } from '../../../../../sim/cluster/bootstrap/static-pods.ts';
 import { KubectlError } from '../../../../../sim/k8s/kubectl/errors.ts';
 import { objects, record, text } from '../../../../../sim/lib/fields.ts';
 import { formatDate } from '../../../../../sim/lib/time/strftime.ts';
 import type { CommandIo } from '../../../context/command.ts';
 import { machineOf, processesOf } from '../../../context/machine-state.ts';
+import { quote } from '../../../text/bash-text.ts';
 import { renewCertificate } from '../certs.ts';
 import type { ClusterClient } from '../cluster-client.ts';
 import { writeFile } from '../node-files.ts';
@@ -43,12 +45,17 @@ export async function upgradeStaticPods(run: UpgradeRun): Promise<void> {
     // etcd gets new certificates when the API server does.
     const isDue = !isEqual(name) || (name === 'etcd' && !isEqual('kube-apiserver'));
     io.stdout(`[upgrade/staticpods] Preparing for "${name}" upgrade\n`);
+    if (name === 'etcd') await backUpEtcd(run, `/etc/kubernetes/tmp/kubeadm-backup-etcd-${stamp}`);
     if (isDue) await replace(run, name, wanted(name), backup);
     else io.stdout(`[upgrade/staticpods] Current and new manifests of ${name} are equal, skipping upgrade\n`);
     if (name === 'etcd') io.stdout('[upgrade/etcd] Waiting for etcd to become available\n');
   }
   if (flags.is('certificate-renewal'))
     for (const name of ['admin.conf', 'super-admin.conf']) renewCertificate(io, name, cluster.validityMs);
+}
+
+async function backUpEtcd({ io, cluster }: UpgradeRun, backup: string): Promise<void> {
+  await io.run(`mkdir -p ${backup} && cp -r ${quote(etcdDataDir(cluster))} ${backup}`);
 }
 
 async function replace(
