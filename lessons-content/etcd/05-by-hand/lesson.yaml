@@ -24,7 +24,7 @@ world:
         # member CLUSTER NODE PORT FLAGS…: starts an etcd on that node, as the systemd unit CLUSTER
         cluster=$1 node=$2 port=$3; shift 3
         ip=192.168.56.2$node client=$((port - 1))
-        printf '[Service]\nExecStart=/usr/local/bin/etcd %s\n' "--name m$node --data-dir /var/lib/$cluster --listen-peer-urls http://$ip:$port --initial-advertise-peer-urls http://$ip:$port --listen-client-urls http://$ip:$client,http://127.0.0.1:$client --advertise-client-urls http://$ip:$client $*" | ssh node-$node "cat > /etc/systemd/system/$cluster.service"
+        printf '[Service]\nExecStart=/usr/bin/etcd %s\n' "--name m$node --data-dir /var/lib/$cluster --listen-peer-urls http://$ip:$port --initial-advertise-peer-urls http://$ip:$port --listen-client-urls http://$ip:$client,http://127.0.0.1:$client --advertise-client-urls http://$ip:$client $*" | ssh node-$node "cat > /etc/systemd/system/$cluster.service"
         ssh node-$node systemctl daemon-reload
         ssh node-$node systemctl restart $cluster
         END

@@ -110,7 +110,7 @@ describe('why, without an object, finds the cause of', VARIATION, () => {
     ],
     [
       'a scheduler that fails as a systemd unit',
-      `ssh cp-1 'printf "[Service]\\nExecStart=/usr/local/bin/kube-scheduler --leader-elekt=true\\n" > /etc/systemd/system/kube-scheduler.service; mv ${manifests}/kube-scheduler.yaml /root; systemctl daemon-reload; systemctl start kube-scheduler'; sleep 40`,
+      `ssh cp-1 'printf "[Service]\\nExecStart=/usr/bin/kube-scheduler --leader-elekt=true\\n" > /etc/systemd/system/kube-scheduler.service; mv ${manifests}/kube-scheduler.yaml /root; systemctl daemon-reload; systemctl start kube-scheduler'; sleep 40`,
       changed('/etc/systemd/system/kube-scheduler.service'),
     ],
     [

@@ -3,13 +3,13 @@
 import { objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { type Answer, why, whyAnything, whyRequest } from '../../why/answer/why.ts';
-import { finding } from '../../why/core/finding.ts';
+import { finding, isOfSecondCluster } from '../../why/core/finding.ts';
 import { asData } from '../../why/print/json.ts';
 import { linesOf, type WhyLine } from '../../why/print/lines.ts';
 import { looksLikeUrl, requestOfUrl } from '../../why/rules/requests/url.ts';
 import { whyWords } from '../../why/words/words.ts';
 import type { WhyWords } from '../../why/words/words-en.ts';
-import type { CommandIo } from '../context/command.ts';
+import { type CommandIo, notSimulated } from '../context/command.ts';
 import { INTERRUPTED } from '../terminals/ctrl-c.ts';
 import { splitNamespace } from './shared/namespace-flag.ts';
 import { moment } from './trace.ts';
@@ -37,6 +37,8 @@ export async function runWhy(
 ): Promise<number> {
   const words = whyWords[io.memory.language()];
   const options = readOptions(args, io, words);
+  if (typeof options !== 'string' && (await isAboutSecondCluster(options, io)))
+    return notSimulated(io, 'why in the second cluster');
   const found = typeof options === 'string' ? options : await answer(options, io, words, findUnmet);
   if (typeof found === 'string') {
     io.stderr(`${found}\n`);
@@ -54,6 +56,15 @@ export async function runWhy(
   }
   if (isJson) io.stdout(`${JSON.stringify({ lines: lines.map(asData) }, undefined, 2)}\n`);
   return 0;
+}
+
+/** The rules read only the first cluster's objects. The way of a request from outside needs none. */
+async function isAboutSecondCluster({ rest, from }: Options, io: CommandIo): Promise<boolean> {
+  const { spec, kernel } = io.gateway.world;
+  if (spec.secondCluster === undefined || (from === undefined && rest.some(looksLikeUrl))) return false;
+  const machines = [io.host, ...rest.flatMap((word) => word.split('/'))].filter((name) => kernel.state.hosts.has(name));
+  if (machines.some((name) => isOfSecondCluster(spec, name))) return true;
+  return (await io.run('kubectl config current-context')).stdout.trim() === spec.secondCluster;
 }
 
 /** @returns an error message for bad input */

@@ -65,10 +65,38 @@ export function argoObjects(version: string): KubeObject[] {
         Object.entries(ports).map(([own, port]) => ({ name: own, port, targetPort: name === 'server' ? 8_080 : port })),
       ),
     ),
+    ...Object.entries(ADMITTED).map(([name, ingress]) => networkPolicy(name, ingress)),
     ...pods.map(([name, pod]) =>
       workload(name === 'application-controller' ? 'StatefulSet' : 'Deployment', identityOf(name), pod),
     ),
   ];
+}
+
+/** @param clients  components; none means the pods of all namespaces */
+function admit(ports: readonly number[], ...clients: readonly string[]): object {
+  const peers = clients.map((name) => ({ podSelector: { matchLabels: identityOf(name).selector } }));
+  const from = peers.length > 0 ? peers : [{ namespaceSelector: {} }];
+  return { from, ports: ports.map((port) => ({ port, protocol: 'TCP' })) };
+}
+
+/** The ingress rules of each component. */
+const ADMITTED: Readonly<Record<string, readonly object[]>> = {
+  'application-controller': [admit([8_082])],
+  'applicationset-controller': [admit([7_000, 8_080])],
+  'dex-server': [admit([5_556, 5_557], 'server'), admit([5_558])],
+  'notifications-controller': [admit([9_001])],
+  redis: [admit([6_379], 'server', 'repo-server', 'application-controller')],
+  'repo-server': [
+    admit([8_081], 'server', 'application-controller', 'notifications-controller', 'applicationset-controller'),
+    admit([8_084]),
+  ],
+  server: [{}],
+};
+
+function networkPolicy(component: string, ingress: readonly object[]): KubeObject {
+  const { name, labels, selector } = identityOf(`${component}-network-policy`, component);
+  const spec = { podSelector: { matchLabels: selector }, policyTypes: ['Ingress'], ingress };
+  return { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name, labels }, spec };
 }
 
 /** The pod of each component. */
@@ -114,6 +142,8 @@ function definition(kind: string, short: string, columns: Readonly<Record<string
     name: 'v1alpha1',
     served: true,
     storage: true,
+    deprecated: true,
+    deprecationWarning: `not simulated: Argo CD's ${kind}s have no effect`,
     schema: { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } },
     additionalPrinterColumns: Object.entries(columns).map(([name, jsonPath]) => ({ name, jsonPath, type: 'string' })),
   };

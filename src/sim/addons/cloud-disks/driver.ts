@@ -8,6 +8,7 @@ import { CLOUD_DISKS, type CloudMachine } from '../../k8s/api/protocols/cloud.ts
 import { askCloud, type CloudReply, type CloudRequest } from '../../k8s/client/cloud-client.ts';
 import { atOnce, known, type Steps } from '../../k8s/client/steps.ts';
 import type { Io } from '../../kernel/io.ts';
+import { integer } from '../../lib/fields.ts';
 import { failure, type Handlers } from '../csi/driver.ts';
 import { driverProgram } from '../csi/driver-program.ts';
 
@@ -78,6 +79,7 @@ const cloudDiskDriver: Handlers = {
 
   *NodePublishVolume({ volumeId, targetPath, readOnly }, { io }) {
     const path = `${CLOUD_DISKS}/${volumeId}`;
+    const disk = yield* callCloud(io, { method: 'GET', collection: 'disks', name: volumeId });
     yield* atOnce(() =>
       io.mount(targetPath, {
         host: 'cloud',
@@ -85,6 +87,8 @@ const cloudDiskDriver: Handlers = {
         device: '/dev/vdb',
         type: 'ext4',
         isReplicated: true,
+        // The disk keeps the size of its last mount while the cloud does not answer.
+        ...(disk.ok && { sizeBytes: integer(disk.body, 'gigabytes') * GIGABYTE }),
         ...(readOnly && { readOnly }),
       }),
     );
@@ -94,7 +98,13 @@ const cloudDiskDriver: Handlers = {
     yield* atOnce(() => io.mount(targetPath, undefined));
     return { result: {} };
   },
-  NodeExpandVolume: () => known({ result: {} }),
+  *NodeExpandVolume({ volumeId, sizeBytes }, { io }) {
+    yield* atOnce(() => {
+      for (const [target, mount] of io.mounts())
+        if (mount.path === `${CLOUD_DISKS}/${volumeId}`) io.mount(target, { ...mount, sizeBytes });
+    });
+    return { result: {} };
+  },
 };
 
 export const cloudDiskDriverProgram = driverProgram('cloud-disk-driver', cloudDiskDriver);

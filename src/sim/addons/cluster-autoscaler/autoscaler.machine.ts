@@ -14,6 +14,7 @@ import { readCloudReply } from '../../k8s/client/cloud-client.ts';
 import { createEventRecorder } from '../../k8s/client/event-recorder.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import { createElection, type ElectionEvent, startElection } from '../../k8s/client/leader-election.ts';
+import { reportUnsimulated } from '../../k8s/client/settings/unsimulated.ts';
 import type { ReplyEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
@@ -28,11 +29,13 @@ import {
   type ParsedFlags,
   parseFlags,
 } from '../../lib/flags/flag-table.ts';
+import { unsimulatedFlags } from '../../lib/flags/settings.ts';
 import { MODELLED_RELEASE } from '../../lib/versions/releases.ts';
+import { splitKnownFlags } from '../shared/known-flags.ts';
 import { type ContextArgs, clientConfig, clientEvent, type HttpEvent, leaderIdentity } from '../shared/program.ts';
 import { onMachineCreated, runOnce, writeStatus } from './loop.ts';
 import { type ClusterAutoscaler, callCloud, informers, log, type RunningAutoscaler, type SentTag } from './memory.ts';
-import { autoscalerFlags, type GroupLimits, parseGroupLimits } from './options.ts';
+import { AUTOSCALER_FLAGS, autoscalerFlags, type GroupLimits, parseGroupLimits } from './options.ts';
 import { type DrainEvent, drain, onMachineDeleted, onNodeMarked } from './removal.ts';
 
 type Ctx = Context<ClusterAutoscaler, Io>;
@@ -92,7 +95,8 @@ export const clusterAutoscalerProgram: Program = {
 };
 
 function start({ context: { me, io } }: Args): void {
-  const parsed = parseFlags(autoscalerFlags, me.args);
+  const { known, others } = splitKnownFlags(autoscalerFlags, me.args);
+  const parsed = parseFlags(autoscalerFlags, known);
   if (!parsed.ok) {
     io.log(parsed.error);
     io.exit(2);
@@ -108,6 +112,7 @@ function start({ context: { me, io } }: Args): void {
     io.exit(255);
     return;
   }
+  reportUnsimulated(io, NAME, [...unsimulatedFlags(AUTOSCALER_FLAGS, flags), ...others]);
   me.flags = flags;
   me.limits = limits.filter((each) => typeof each !== 'string');
   // An hour ago, so that a new autoscaler may remove nodes at once.
@@ -168,9 +173,15 @@ function work({ context, event }: ActionArgs<ClusterAutoscaler, AutoscalerEvent>
   const running = runningOf(context);
   if (event.type === 'SIGTERM') context.io.exit(0);
   if (running === undefined || clientEvent(informers, context, event)) return;
-  if (event.type === 'REQUEST') context.io.reply(event.call, { status: 200, headers: {}, body: 'OK' });
+  if (event.type === 'REQUEST') context.io.reply(event.call, pageAt(event.body.path));
   else if (event.type === 'DRAIN') drain(running, event.node);
   else if (event.type === 'REPLY') onReply(running, event);
+}
+
+function pageAt(path = '') {
+  return path.startsWith('/metrics')
+    ? { status: 501, body: 'not simulated: the metrics of cluster-autoscaler\n' }
+    : { status: 200, body: 'OK' };
 }
 
 function onReply(running: RunningAutoscaler, event: ReplyEvent<SentTag>): void {

@@ -1,17 +1,28 @@
 /** The command line of cluster-autoscaler. @source autoscaler:cluster-autoscaler/config/flags/flags.go, config/dynamic/node_group_spec.go */
-import { flagTable } from '../../lib/flags/flag-table.ts';
+import { flagTableOf } from '../../lib/flags/settings.ts';
+import type { Support } from '../../lib/flags/support.ts';
 
-export const autoscalerFlags = flagTable({
-  string:
-    'address=:8085 cloud-config cloud-provider=gce cluster-name cores-total=0:320000 estimator=binpacking expander=least-waste kube-api-content-type kubeconfig kubernetes leader-elect-resource-lock=leases leader-elect-resource-name=cluster-autoscaler leader-elect-resource-namespace log-backtrace-at log-dir log-file logging-format memory-total=0:6400000 namespace=kube-system scheduler-config-file status-config-map-name=cluster-autoscaler-status stderrthreshold user-agent=cluster-autoscaler vmodule',
-  strings:
-    'balancing-ignore-label balancing-label gpu-total ignore-taint node-group-auto-discovery nodes startup-taint status-taint',
-  bool: 'alsologtostderr balance-similar-node-groups=false cordon-node-before-terminating=true daemonset-eviction-for-empty-nodes=false daemonset-eviction-for-occupied-nodes=true enforce-node-group-min-size=false force-ds=false help ignore-daemonsets-utilization=false ignore-mirror-pods-utilization=false leader-elect=true logtostderr profiling record-duplicated-events=false scale-down-enabled=true scale-down-unready-enabled=true scale-up-from-zero=true skip-nodes-with-custom-controller-pods=true skip-nodes-with-local-storage=true skip-nodes-with-system-pods=true write-status-configmap=true',
-  duration:
-    'initial-node-group-backoff-duration=5m max-node-group-backoff-duration=30m node-group-backoff-reset-timeout=3h leader-elect-lease-duration=15s leader-elect-renew-deadline=10s leader-elect-retry-period=2s max-node-provision-time=15m max-node-startup-time=15m max-pod-eviction-time=2m new-pod-scale-up-delay=0s node-delete-delay-after-taint=5s scale-down-delay-after-add=10m scale-down-delay-after-delete=0s scale-down-delay-after-failure=3m scale-down-unneeded-time=10m scale-down-unready-time=20m scan-interval=10s unremovable-node-recheck-timeout=5m',
-  int: 'expendable-pods-priority-cutoff=-10 kube-client-burst=10 kube-client-qps=5 max-bulk-soft-taint-count=10 max-graceful-termination-sec=600 max-nodes-per-scaleup=1000 max-nodes-total=0 v=0',
-  map: 'feature-gates',
-});
+/** A flag that is not listed is not simulated either. Those under `notSimulated` are listed for their defaults. */
+export const AUTOSCALER_FLAGS: Support = {
+  works: `--cloud-provider=gce --kubeconfig --namespace=kube-system --nodes:strings --v:int=0 --scan-interval:duration=10s
+    --leader-elect:bool=true --leader-elect-resource-name=cluster-autoscaler --kube-client-burst:int=10 --kube-client-qps:int=5
+    --write-status-configmap:bool=true --status-config-map-name=cluster-autoscaler-status --expendable-pods-priority-cutoff:int=-10
+    --initial-node-group-backoff-duration:duration=5m --max-node-group-backoff-duration:duration=30m --node-group-backoff-reset-timeout:duration=3h
+    --max-node-provision-time:duration=15m --max-node-startup-time:duration=15m --max-pod-eviction-time:duration=2m --max-bulk-soft-taint-count:int=10
+    --scale-down-enabled:bool=true --scale-down-delay-after-add:duration=10m --scale-down-delay-after-failure:duration=3m
+    --scale-down-unneeded-time:duration=10m --scale-down-unready-time:duration=20m --scale-down-utilization-threshold=0.5
+    --cordon-node-before-terminating:bool=true --node-delete-delay-after-taint:duration=5s --skip-nodes-with-local-storage:bool=true
+    --skip-nodes-with-system-pods:bool=true`,
+  harmless: {
+    'they only shape the log and the requests': `--logtostderr:bool --alsologtostderr:bool --stderrthreshold --vmodule --logging-format --profiling:bool
+      --user-agent --kube-api-content-type`,
+  },
+  notSimulated: `--address=:8085 --estimator=binpacking --expander=least-waste --balance-similar-node-groups:bool --enforce-node-group-min-size:bool
+    --ignore-daemonsets-utilization:bool --scale-down-unready-enabled:bool=true --scale-up-from-zero:bool=true
+    --skip-nodes-with-custom-controller-pods:bool=true --new-pod-scale-up-delay:duration --max-nodes-total:int --max-graceful-termination-sec:int=600`,
+};
+
+export const autoscalerFlags = flagTableOf(AUTOSCALER_FLAGS);
 
 /** The minimum and maximum number of machines in a node group. */
 export interface GroupLimits {

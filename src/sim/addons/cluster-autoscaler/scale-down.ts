@@ -7,13 +7,12 @@ import type { Node, Pod, PodDisruptionBudget } from '../../k8s/api/types.ts';
 import type { ClusterCache } from '../../k8s/scheduler/cache/cluster-cache.ts';
 import { removePod } from '../../k8s/scheduler/cache/cluster-cache.ts';
 import type { NodeInfo } from '../../k8s/scheduler/cache/node-info.ts';
-import { flagBool, type ParsedFlags } from '../../lib/flags/flag-table.ts';
+import { flagBool, flagText, type ParsedFlags } from '../../lib/flags/flag-table.ts';
 import type { VerboseLog } from './scale-up.ts';
 import { schedule } from './simulation.ts';
 
 const SAFE_TO_EVICT = 'cluster-autoscaler.kubernetes.io/safe-to-evict';
 const SCALE_DOWN_DISABLED = 'cluster-autoscaler.kubernetes.io/scale-down-disabled';
-const USED_ENOUGH = 0.5;
 
 export interface Unneeded {
   readonly node: Node;
@@ -35,7 +34,7 @@ export function unneededNodes(
   const gone = new Set<string>();
   return candidates.flatMap((name): Unneeded[] => {
     const info = cluster.nodes.get(name);
-    if (info === undefined || isUsed(info, logAt)) return [];
+    if (info === undefined || isUsed(info, flags, logAt)) return [];
     logAt(2, 'cluster.go:155', `Simulating node ${name} removal`);
     const pods = podsToMove(info, budgets, flags);
     if (typeof pods === 'string') {
@@ -59,7 +58,7 @@ export function unneededNodes(
   });
 }
 
-function isUsed({ name, node, requested, allocatable }: NodeInfo, logAt: VerboseLog): boolean {
+function isUsed({ name, node, requested, allocatable }: NodeInfo, flags: ParsedFlags, logAt: VerboseLog): boolean {
   if (node.metadata.annotations?.[SCALE_DOWN_DISABLED] === 'true') {
     logAt(1, 'eligibility.go:107', `Skipping ${name} from delete consideration - the node is marked as no scale down`);
     return true;
@@ -67,7 +66,7 @@ function isUsed({ name, node, requested, allocatable }: NodeInfo, logAt: Verbose
   const [cpu, memory] = [requested.milliCpu / allocatable.milliCpu, requested.memory / allocatable.memory];
   const [resource, share] = cpu > memory ? ['cpu', cpu] : ['memory', memory];
   const percent = `${Number((share * 100).toPrecision(6))}%`;
-  const isAboveThreshold = share >= USED_ENOUGH;
+  const isAboveThreshold = share >= Number(flagText(flags, 'scale-down-utilization-threshold'));
   if (isAboveThreshold) {
     const why = `${resource} requested (${percent} of allocatable) is above the scale-down utilization threshold`;
     logAt(4, 'eligibility.go:163', `Node ${name} unremovable: ${why}`);

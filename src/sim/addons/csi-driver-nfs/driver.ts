@@ -77,11 +77,7 @@ const nfsDriver: Handlers = {
   },
 };
 
-export const nfsDriverProgram = driverProgram('nfsplugin', nfsDriver, {
-  'mount-permissions': { type: 'int', default: '0' },
-  'working-mount-dir': { type: 'string', default: '/tmp' },
-  'default-ondelete-policy': { type: 'string', default: '' },
-});
+export const nfsDriverProgram = driverProgram('nfsplugin', nfsDriver);
 
 /** `SERVER#SHARE#DIRECTORY##` */
 function idOf({ server, share, directory }: NfsLocation): string {

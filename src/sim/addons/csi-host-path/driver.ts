@@ -12,6 +12,7 @@ import { failure, type Handlers } from '../csi/driver.ts';
 import { driverProgram } from '../csi/driver-program.ts';
 
 const DATA = '/csi-data-dir';
+const MAX_BYTES = 2 ** 40;
 const TOPOLOGY = 'topology.hostpath.csi/node';
 
 const hostPathDriver: Handlers = {
@@ -21,6 +22,8 @@ const hostPathDriver: Handlers = {
   NodeGetCapabilities: () => known({ result: { stages: true, expands: true } }),
 
   *CreateVolume({ name, sizeBytes, source }, { io, node }) {
+    if (sizeBytes > MAX_BYTES)
+      return failure('OutOfRange', `Requested capacity ${sizeBytes} exceeds maximum allowed ${MAX_BYTES}`);
     const volumeId = uuidOf(name);
     const from =
       source === undefined ? undefined : 'volumeId' in source ? source.volumeId : snapshotOf(source.snapshotId);
@@ -84,7 +87,7 @@ function snapshotOf(id: string): string {
 
 type Sizes = Readonly<Record<string, number>>;
 
-/** Sizes of the volumes in bytes. They are not enforced. */
+/** Sizes of the volumes in bytes. The real driver does not enforce them either. */
 function readSizes(io: Io): Sizes {
   return JSON.parse(io.readFile(`${DATA}/state.json`) ?? '{}') as Sizes;
 }

@@ -2,9 +2,11 @@
 
 import { type ApiClient, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { klog } from '../../k8s/client/klog.ts';
+import { reportUnsimulated } from '../../k8s/client/settings/unsimulated.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { type FlagTable, flagText, type ParsedFlags, parseFlags } from '../../lib/flags/flag-table.ts';
+import { splitKnownFlags } from '../shared/known-flags.ts';
 import { type ContextArgs, exitCleanly } from '../shared/program.ts';
 import { type CsiServerEvent, type DriverMemory, driverEvent, type Handlers, newDriver, socketPath } from './driver.ts';
 
@@ -18,21 +20,23 @@ interface DriverProcess {
 
 type Args = ContextArgs<DriverProcess>;
 
-const COMMON: FlagTable = {
+const FLAGS: FlagTable = {
   v: { type: 'int', default: '0' },
   endpoint: { type: 'string', default: 'unix:///tmp/csi.sock' },
   nodeid: { type: 'string', default: '' },
   drivername: { type: 'string', default: '' },
 };
 
-export function driverProgram(name: string, handlers: Handlers, more: FlagTable = {}): Program {
+export function driverProgram(name: string, handlers: Handlers): Program {
   const start = ({ context: { me, io } }: Args) => {
-    const read = parseFlags({ ...COMMON, ...more }, me.args, 'go');
+    const { known, others } = splitKnownFlags(FLAGS, me.args);
+    const read = parseFlags(FLAGS, known, 'go');
     if (!read.ok) {
       io.log(read.error);
       io.exit(2);
       return;
     }
+    reportUnsimulated(io, name, others);
     me.flags = read.flags;
     const found = inClusterConfig(io, me.env, name);
     if (found.ok) me.client = createApiClient(found.config);

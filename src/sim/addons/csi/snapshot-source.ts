@@ -14,6 +14,7 @@ export function* snapshotSource(claim: PersistentVolumeClaim, storageClass: Stor
   if (source === undefined) return { ok: true, body: undefined };
   if (source.kind !== 'VolumeSnapshot' && source.kind !== 'PersistentVolumeClaim')
     return { ok: false, error: `not simulated: volume populators, as for the kind ${source.kind}` };
+  if (claim.spec.volumeMode === 'Block') return failed('not simulated: volumes of mode Block with a data source');
   const found = yield* source.kind === 'VolumeSnapshot'
     ? fromSnapshot(claim, source.name, storageClass)
     : fromClaim(claim, source.name, storageClass);
@@ -76,6 +77,7 @@ function* fromClaim(
   const source = found.body;
   if (source.status?.phase !== 'Bound')
     return failed(`the PVC DataSource ${name} must have a status of Bound.  Got ${source.status?.phase}`);
+  if (source.spec.volumeMode === 'Block') return failed('not simulated: cloning volumes of mode Block');
   const [wanted, size] = [requestOf(claim), requestOf(source)];
   if (wanted < size) {
     const rule = 'new PVC request must be greater than or equal in size to the specified PVC data source';

@@ -18,6 +18,7 @@ import {
   podLabels,
   podVersion,
   servicesOf,
+  unsimulatedPodFields,
   upgradePatch,
   versionOf,
 } from './objects.ts';
@@ -27,11 +28,15 @@ import { callApi, callEtcd, log, type OperatorContext, objectName, pathOf, type 
 export const RECONCILE = 'RECONCILE';
 const INTERVAL_US = 8 * SECOND;
 const GRACE_SECONDS = 5;
+const NO_TLS = 'not simulated: TLS for the members of an EtcdCluster';
 
 export function manage(context: OperatorContext, object: EtcdCluster): ManagedCluster {
   const cluster: ManagedCluster = { object, status: object.status ?? NEW, members: undefined, pods: [] };
   if (cluster.status.phase === 'Running') {
     startReconciling(context, cluster);
+  } else if (object.spec.TLS !== undefined) {
+    // Without TLS, the members would let everybody in.
+    failSetup(context, cluster, NO_TLS);
   } else if (cluster.status.phase === '') {
     setStatus(cluster, { phase: 'Creating' });
     log(context.io, 'info', 'creating cluster', object);
@@ -56,6 +61,8 @@ export function reconcile(context: OperatorContext, cluster: ManagedCluster): vo
     return;
   }
   setStatus(cluster, { controlPaused: false });
+  const absent = [...(object.spec.TLS === undefined ? [] : ['spec.TLS']), ...unsimulatedPodFields(object)];
+  if (absent.length > 0) context.io.meetLimit(`not simulated: ${absent.join(', ')} of the EtcdCluster ${name}`);
   const labelSelector = Object.entries(podLabels(name)).map(([key, value]) => `${key}=${value}`);
   const query = { labelSelector: labelSelector.join() };
   send(context, cluster, { method: 'GET', path: pathOf('pods', namespace), query }, 'pods');

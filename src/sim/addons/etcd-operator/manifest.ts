@@ -32,6 +32,7 @@ spec:
               version: {type: string, description: "Of etcd: 3.6.8"}
               repository: {type: string, description: "Of the image; quay.io/coreos/etcd when absent."}
               paused: {type: boolean, description: The operator looks away.}
+              TLS: {type: object, x-kubernetes-preserve-unknown-fields: true, description: Not simulated.}
               pod: {type: object, x-kubernetes-preserve-unknown-fields: true, description: How members' pods are made.}
           status: {type: object, x-kubernetes-preserve-unknown-fields: true}
 ---

@@ -19,6 +19,7 @@ export interface EtcdCluster extends KubeObject {
     readonly version?: string;
     readonly repository?: string;
     readonly paused?: boolean;
+    readonly TLS?: object;
     /** Settings for new member pods; existing pods are not changed. */
     readonly pod?: Pick<PodSpec, 'nodeSelector' | 'tolerations' | 'affinity'> & {
       readonly labels?: Readonly<Record<string, string>>;
@@ -41,6 +42,12 @@ export interface ClusterStatus {
   readonly members: { readonly ready?: readonly string[]; readonly unready?: readonly string[] };
   readonly currentVersion: string;
   readonly targetVersion: string;
+}
+
+const POD_FIELDS = ['nodeSelector', 'tolerations', 'affinity', 'labels', 'annotations', 'antiAffinity', 'resources'];
+
+export function unsimulatedPodFields({ spec }: EtcdCluster): string[] {
+  return Object.keys(spec.pod ?? {}).flatMap((field) => (POD_FIELDS.includes(field) ? [] : `spec.pod.${field}`));
 }
 
 export function versionOf({ spec }: EtcdCluster): string {
@@ -79,7 +86,7 @@ export function ownerOf({ apiVersion, kind, metadata }: KubeObject): OwnerRefere
 export function memberPod(cluster: EtcdCluster, name: string, members: readonly string[], token?: string): Pod {
   const { namespace = 'default' } = cluster.metadata;
   const { pod = {} } = cluster.spec;
-  const { labels, annotations, antiAffinity, resources, affinity, ...placed } = pod;
+  const { labels, annotations, antiAffinity, resources, affinity, nodeSelector, tolerations } = pod;
   const spread = antiAffinity === true ? { podAntiAffinity: antiAffinityOf(cluster.metadata.name) } : undefined;
   const where = affinity ?? spread;
   return {
@@ -93,7 +100,8 @@ export function memberPod(cluster: EtcdCluster, name: string, members: readonly 
       ownerReferences: [ownerOf(cluster)],
     },
     spec: {
-      ...placed,
+      ...(nodeSelector && { nodeSelector }),
+      ...(tolerations && { tolerations }),
       ...(where === undefined ? {} : { affinity: where }),
       containers: [
         {

@@ -248,7 +248,7 @@ function* mountOf(volumeId: string, node: string): Steps<HostMount | CsiError> {
   const isShared = volume.spec.accessMode === 'rwx' && volume.status?.state === 'attached';
   if (volume.status?.currentNodeID !== node && !isShared)
     return { code: 'InvalidArgument', message: `volume ${volumeId} hasn't been attached yet` };
-  const [replica] = yield* replicasOf(volumeId);
+  const [replica, second] = yield* replicasOf(volumeId);
   if (replica === undefined) return { code: 'Aborted', message: `volume ${volumeId} is not ready for workloads` };
   return {
     host: replica.spec.nodeID,
@@ -256,7 +256,7 @@ function* mountOf(volumeId: string, node: string): Steps<HostMount | CsiError> {
     device: deviceOf(volumeId),
     type: 'ext4',
     sizeBytes: Number(volume.spec.size),
-    isReplicated: true,
+    ...(second !== undefined && { isReplicated: true }),
   };
 }
 

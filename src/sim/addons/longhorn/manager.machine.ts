@@ -12,6 +12,7 @@ import type { ConfigMap, KubeObject } from '../../k8s/api/types.ts';
 import { type ApiClient, createApiClient, handleApiClientEvent, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
 import { logrus } from '../../k8s/client/logrus.ts';
+import { reportUnsimulated } from '../../k8s/client/settings/unsimulated.ts';
 import {
   api,
   apiObject,
@@ -25,6 +26,7 @@ import {
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
+import { objects, text } from '../../lib/fields.ts';
 import { flagTable, flagText, type ParsedFlags, parseFlags } from '../../lib/flags/flag-table.ts';
 import { loadYaml } from '../../lib/yaml/load.ts';
 import { type CsiServerEvent, type DriverMemory, driverEvent, newDriver } from '../csi/driver.ts';
@@ -42,7 +44,7 @@ interface Manager {
   flags: ParsedFlags | undefined;
   client: ApiClient | undefined;
   readonly driver: DriverMemory;
-  readonly caches: InformerSet<'configmaps'>;
+  readonly caches: InformerSet<'configmaps' | 'nodes'>;
 }
 
 type Args = ContextArgs<Manager>;
@@ -51,9 +53,12 @@ const PORTS = { api: 9_500, webhook: 9_502, recovery: 9_503 };
 const TASK = 'main';
 const CLASS_TASK = 'class';
 const APPLIED = 'longhorn.io/last-applied-configmap';
+const NO_API = { status: 501, body: 'not simulated: the API of longhorn-manager\n' };
+const NO_REPAIR = 'not simulated: how Longhorn marks and rebuilds the replicas on a lost node';
 
 const informers = defineInformers({
   configmaps: { path: '/api/v1/configmaps', query: { fieldSelector: 'metadata.name=longhorn-storageclass' } },
+  nodes: { path: '/api/v1/nodes' },
 });
 
 const FLAGS = flagTable({
@@ -110,6 +115,7 @@ function start({ context: { me, io } }: Args): void {
   if (command === 'daemon') {
     serve(io);
     informers.startIn(namespaceOf(me), me.caches, me.client, io, ['configmaps']);
+    informers.follow(me.caches, 'nodes', me.client, io);
   }
   run(me, io);
 }
@@ -129,18 +135,23 @@ function work({ context: { me, io }, event }: ActionArgs<Manager, CsiServerEvent
   if (commandOf(me) === 'csi') {
     driverEvent(driver, longhornDriver, { io, client, node: flagText(flags, 'nodeid') }, event);
   } else if (event.type === 'REQUEST') {
-    io.reply(event.call, jsonLine(200, {}));
+    io.reply(event.call, /^\/v1(\/healthz)?$/.test(text(event.body, 'path')) ? jsonLine(200, {}) : NO_API);
   } else {
     const task = taskAnswered(driver.tasks, event);
     if (task === TASK) run(me, io);
     else if (task === CLASS_TASK) replaceClass(me, io);
     else
-      informers.event(me.caches, client, io, event, (_, { type }) => {
-        if (type !== 'updated') return;
+      informers.event(me.caches, client, io, event, (name, { type, object }) => {
+        if (name === 'nodes' && isLost(object)) io.meetLimit(NO_REPAIR);
+        if (name === 'nodes' || type !== 'updated') return;
         driver.tasks.delete(CLASS_TASK);
         replaceClass(me, io);
       });
   }
+}
+
+function isLost(node: KubeObject): boolean {
+  return objects(node, 'status', 'conditions').some(({ type, status }) => type === 'Ready' && status === 'Unknown');
 }
 
 function namespaceOf({ env }: Manager): string {
@@ -188,6 +199,10 @@ function* register(me: Manager, io: Io): Steps<void> {
   yield* api({ method: 'PATCH', path, body: { status: { conditions } }, contentType: 'application/merge-patch+json' });
   yield* syncClass(namespace);
   const defaults = yield* fileOf(namespace, 'default-setting');
+  const others = (defaults.match(/^[\w-]+(?=:)/gm) ?? []).filter(
+    (key) => key !== CONFIRMATION && key !== 'priority-class',
+  );
+  yield* atOnce(() => reportUnsimulated(io, 'longhorn-manager', others));
   const value = String(new RegExp(`^${CONFIRMATION}: "?true`, 'm').test(defaults));
   const setting = { apiVersion: node.apiVersion, kind: 'Setting', metadata: { name: CONFIRMATION, namespace }, value };
   yield* ensure(longhornPath(namespace, 'settings'), setting);
@@ -201,18 +216,18 @@ function* fileOf(namespace: string, name: string): Steps<string> {
 
 /** A StorageClass cannot be changed, so it is replaced when its ConfigMap changes. */
 function* syncClass(namespace: string): Steps<void> {
-  const text = yield* fileOf(namespace, 'storageclass');
-  const yaml = loadYaml(text);
+  const file = yield* fileOf(namespace, 'storageclass');
+  const yaml = loadYaml(file);
   if (!yaml.ok) throw new StepsFailed(`yaml: ${yaml.error}`);
   const wanted = yaml.value as KubeObject;
   const path = `${CLASSES}/${wanted.metadata.name}`;
   const found = yield* api<KubeObject>({ method: 'GET', path });
   if (found.ok) {
     const { annotations, uid } = found.body.metadata;
-    if (annotations?.[APPLIED] === text) return;
+    if (annotations?.[APPLIED] === file) return;
     yield* api({ method: 'DELETE', path, body: { preconditions: { uid } } });
   }
-  const annotations = { ...wanted.metadata.annotations, [APPLIED]: text };
+  const annotations = { ...wanted.metadata.annotations, [APPLIED]: file };
   yield* ensure(CLASSES, { ...wanted, metadata: { ...wanted.metadata, annotations } });
 }
 

@@ -4,6 +4,7 @@
  */
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { binding, configMap } from '../../k8s/manifests/objects.ts';
+import { CONFIRMATION } from './objects.ts';
 
 const NAMESPACE = 'longhorn-system';
 const ACCOUNT = 'longhorn-service-account';
@@ -138,6 +139,17 @@ const COLUMNS: Readonly<Record<string, readonly (readonly [string, string, strin
   ],
 };
 
+const SIMULATED_KINDS = ['Node', 'Replica', 'Setting', 'Volume'];
+
+const ONE_SETTING = {
+  'x-kubernetes-validations': [
+    {
+      rule: `self.metadata.name == '${CONFIRMATION}'`,
+      message: `not simulated: Longhorn's settings other than ${CONFIRMATION}`,
+    },
+  ],
+};
+
 function definition(plural: string, kind: string, shortName: string): KubeObject {
   const free = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
   const fields = kind === 'Setting' ? { value: { type: 'string' } } : { spec: free };
@@ -157,7 +169,17 @@ function definition(plural: string, kind: string, shortName: string): KubeObject
           storage: true,
           subresources: { status: {} },
           additionalPrinterColumns: columns,
-          schema: { openAPIV3Schema: { type: 'object', properties: { ...fields, status: free } } },
+          schema: {
+            openAPIV3Schema: {
+              type: 'object',
+              properties: { ...fields, status: free },
+              ...(kind === 'Setting' && ONE_SETTING),
+            },
+          },
+          ...(!SIMULATED_KINDS.includes(kind) && {
+            deprecated: true,
+            deprecationWarning: `not simulated: Longhorn's ${kind}s. It creates none, and yours have no effect`,
+          }),
         },
       ],
     },

@@ -10,6 +10,7 @@ import type { SystemEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
+import { sameValue } from '../../lib/fields.ts';
 import { hostsEntry } from '../../lib/network/resolver.ts';
 import { type ContextArgs, exitCleanly } from '../shared/program.ts';
 import { clientOf, EXPORTS, type Export, exportOf, parseExports } from './exports.ts';
@@ -20,6 +21,8 @@ export interface NfsServer {
   readonly isReadOnly: boolean;
   /** Of a machine. */
   exports: readonly Export[] | undefined;
+  /** The mounts that it has allowed, by address and directory. */
+  readonly granted: Map<string, { readonly wanted: string; readonly ip: string; readonly reply: NfsReply }>;
 }
 
 type NfsEvent = SystemEvent<unknown, Partial<NfsRequest>>;
@@ -46,12 +49,13 @@ export const nfsServerProgram = serverProgram(
     root: env['SHARED_DIRECTORY'] ?? args.find((argument) => argument.startsWith('/')) ?? '',
     isReadOnly: env['READ_ONLY'] !== undefined,
     exports: undefined,
+    granted: new Map(),
   }),
 );
 
 export const machineNfsProgram = serverProgram(
   'rpc.nfsd',
-  (): NfsServer => ({ root: '/', isReadOnly: false, exports: [] }),
+  (): NfsServer => ({ root: '/', isReadOnly: false, exports: [], granted: new Map() }),
 );
 
 function start(args: Args): void {
@@ -71,14 +75,23 @@ function start(args: Args): void {
 }
 
 function readExports({ context: { me, io } }: Args): void {
-  if (me.exports !== undefined) me.exports = parseExports(io.readFile(EXPORTS) ?? '');
+  if (me.exports === undefined) return;
+  me.exports = parseExports(io.readFile(EXPORTS) ?? '');
+  if ([...me.granted.values()].some(({ wanted, ip, reply }) => !sameValue(reply, share(me, io, wanted, ip))))
+    io.meetLimit('not simulated: changing the export of a directory that is mounted; only new mounts follow it');
 }
 
 function answer({ context: { me, io }, event }: ActionArgs<NfsServer, NfsEvent, 'REQUEST'>): void {
   const { export: wanted } = event.body;
   const call = event.call;
-  if (wanted === undefined) io.cancel(call, 'connection reset by peer');
-  else io.reply(call, share(me, io, wanted, event.fromIp));
+  if (wanted === undefined) {
+    io.cancel(call, 'connection reset by peer');
+    return;
+  }
+  const ip = event.fromIp;
+  const reply = share(me, io, wanted, ip);
+  if (!('refusal' in reply)) me.granted.set(`${ip} ${wanted}`, { wanted, ip, reply });
+  io.reply(call, reply);
 }
 
 function share(me: NfsServer, io: Io, wanted: string, ip: string): NfsReply {

@@ -8,6 +8,7 @@ import { type PublishedManifest, RAW_GITHUB } from '../addon.ts';
 
 const GROUP = 'snapshot.storage.k8s.io';
 const NAME = 'snapshot-controller';
+const APPROVAL = { 'api-approved.kubernetes.io': 'https://github.com/kubernetes-csi/external-snapshotter/pull/814' };
 
 const text = { type: 'string' };
 const bool = { type: 'boolean' };
@@ -141,9 +142,7 @@ export function snapshotDefinition(plural: string): KubeObject[] {
       kind: 'CustomResourceDefinition',
       metadata: {
         name: `${plural}.${GROUP}`,
-        annotations: {
-          'api-approved.kubernetes.io': 'https://github.com/kubernetes-csi/external-snapshotter/pull/814',
-        },
+        annotations: APPROVAL,
       },
       spec: {
         group: GROUP,
@@ -160,6 +159,36 @@ export function snapshotDefinition(plural: string): KubeObject[] {
           },
         ],
       },
+    },
+  ];
+}
+
+const GROUP_KINDS: Readonly<Record<string, string>> = {
+  volumegroupsnapshotclasses: 'VolumeGroupSnapshotClass',
+  volumegroupsnapshotcontents: 'VolumeGroupSnapshotContent',
+  volumegroupsnapshots: 'VolumeGroupSnapshot',
+};
+
+/** Objects of these kinds are only stored, and each request says so. */
+function groupDefinition(plural: string): KubeObject[] {
+  const kind = GROUP_KINDS[plural];
+  if (kind === undefined) return [];
+  const group = `group${GROUP}`;
+  const versions = ['v1beta1', 'v1beta2', 'v1'].map((name) => ({
+    name,
+    served: true,
+    storage: name === 'v1beta2',
+    deprecated: true,
+    deprecationWarning: 'not simulated: group snapshots',
+    schema: { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } },
+  }));
+  const scope = kind === 'VolumeGroupSnapshot' ? 'Namespaced' : 'Cluster';
+  return [
+    {
+      apiVersion: 'apiextensions.k8s.io/v1',
+      kind: 'CustomResourceDefinition',
+      metadata: { name: `${plural}.${group}`, annotations: APPROVAL },
+      spec: { group, names: { kind, plural }, scope, versions },
     },
   ];
 }
@@ -248,7 +277,16 @@ export const snapshotManifests: readonly PublishedManifest[] = [
   {
     urls: [`${SNAPSHOTTER}/client/config/crd/kustomization.yaml`],
     newest: 'v8.6.0',
-    objects: () => kustomization(Object.keys(DEFINITIONS).map((plural) => `snapshot.storage.k8s.io_${plural}.yaml`)),
+    objects: () =>
+      kustomization([
+        ...Object.keys(DEFINITIONS).map((plural) => `${GROUP}_${plural}.yaml`),
+        ...Object.keys(GROUP_KINDS).map((plural) => `group${GROUP}_${plural}.yaml`),
+      ]),
+  },
+  {
+    urls: [`${SNAPSHOTTER}/client/config/crd/group${GROUP}_VARIANT.yaml`],
+    newest: 'v8.6.0',
+    objects: (_version, plural) => groupDefinition(plural),
   },
   {
     urls: [`${SNAPSHOTTER}/deploy/kubernetes/snapshot-controller/kustomization.yaml`],

@@ -3,11 +3,12 @@
 import { baseName, isWithin, parentOf } from '../../lib/paths.ts';
 import { hostOf, wallMs } from '../hosts.ts';
 import type { Kernel } from '../kernel.ts';
+import { meetLimit } from '../limits.ts';
 import type { FileNode, Host, HostFile, LogLine, Process } from '../state.ts';
 import { deleteFile, entriesOf, filesBelow, putFile, sizeOf } from './disk-files.ts';
 import { type DiskSpace, diskSpace, isFull, memoryDirectories, sharedMemoryAt } from './disks.ts';
 import { addHardLink, contentPath, removeHardLink, renameHardLink } from './hard-links.ts';
-import { type HostMount, mountsOf, setMount, throughMounts } from './mounts.ts';
+import { type HostMount, mountsOf, servesNfs, setMount, throughMounts } from './mounts.ts';
 import { followLinks, mountedPath, putNode, sourceOf, within } from './resolve-path.ts';
 import { rotateLog } from './rotate-log.ts';
 
@@ -120,8 +121,10 @@ export function createFiles(kernel: Kernel): Files {
   function locateName(process: Process, given: string, followLast: boolean): FileLocation | undefined {
     const place = locateOnHost(process, given, followLast);
     if (place === undefined || !('host' in place) || mountsOf(place.host).size === 0) return place;
-    const { host, path, readOnly, isLost } = throughMounts(state, place.host, place.path);
+    const { host, path, readOnly, isLost, isNfs } = throughMounts(state, place.host, place.path);
     if (isLost) return { data: undefined, readOnly: true, problem: 'input/output error' };
+    if (isNfs && !servesNfs(state, host))
+      meetLimit(state, process, 'not simulated: waiting for an NFS server that has stopped; its files stay readable');
     return { host, path, readOnly: place.readOnly === true || readOnly };
   }
 

@@ -47,6 +47,7 @@ export interface MountedPlace {
   readonly squashesRoot: boolean;
   /** The machine with the files cannot be reached. */
   readonly isLost: boolean;
+  readonly isNfs?: boolean;
 }
 
 /** Follows mounts from a path of a host to the machine and path that hold the file. */
@@ -64,10 +65,18 @@ export function throughMounts(state: KernelState, from: Host, path: string): Mou
       readOnly: place.readOnly || mount.readOnly === true,
       squashesRoot: place.squashesRoot || mount.squashesRoot === true,
       isLost: place.isLost || (!isReachable && mount.isReplicated !== true),
+      isNfs: place.isNfs === true || mount.type === 'nfs4',
     };
     if (mount.host !== from.name) return place;
   }
   return place;
+}
+
+/** Whether a process of the machine, in a container or not, listens on the port of NFS. */
+export function servesNfs({ listeners }: KernelState, { name }: Host): boolean {
+  for (const [key, { process, isOpen }] of listeners)
+    if (isOpen && process.host === name && key.endsWith(':2049')) return true;
+  return false;
 }
 
 function innermost({ host, path }: MountedPlace): readonly [string, HostMount] | undefined {

@@ -376,17 +376,26 @@ function execute(unit: Unit, io: Io): Executed {
     };
   const request = { name, program, args: command.args, env: command.env, directory, log: unit.name, tag: unit.name };
   const mayRun = ((io.readNode(command.binary)?.mode ?? 0o755) & 0o111) !== 0;
-  const result = mayRun && isInstalled(io, command.binary, program) ? io.spawn(request) : undefined;
-  if (result?.ok === true) return result;
+  const isThere = isInstalled(io, command.binary, program);
+  // Saved clusters may have units that name another directory, so only these two programs fail.
+  const mayStart = isThere || (program !== 'kubelet' && program !== 'containerd');
+  const result = mayRun && mayStart ? io.spawn(request) : undefined;
+  if (result?.ok && !isThere)
+    io.meetLimit(
+      `not simulated: the failure of ${unit.name}, whose program ${command.binary} does not exist. It starts anyway`,
+    );
+  if (result?.ok) return result;
   const why = `Failed at step EXEC spawning ${command.binary}: ${mayRun ? 'No such file or directory' : 'Permission denied'}`;
   return { ok: false, why, status: 203 };
 }
 
-/** Packages put the kubelet and containerd into /usr/bin. Other programs count as installed wherever a unit expects them. */
+/** Packages put Kubernetes' programs, etcd and containerd into /usr/bin, and the other servers into /usr/sbin. */
 function isInstalled(io: Io, binary: string, program: string): boolean {
-  if (program !== 'kubelet' && program !== 'containerd') return true;
+  const directories = ['/usr/bin', '/bin', ...(/^(kube|etcd|containerd)/.test(program) ? [] : ['/usr/sbin', '/sbin'])];
   const path = io.readNode(binary)?.target || binary;
-  return [program, `/usr/bin/${program}`, `/bin/${program}`].includes(path) || io.readFile(path) !== undefined;
+  return (
+    path === program || directories.some((each) => path === `${each}/${program}`) || io.readFile(path) !== undefined
+  );
 }
 
 function recordExit(io: Io, unit: Unit, event: UnitEvent): void {

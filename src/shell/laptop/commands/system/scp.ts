@@ -11,7 +11,7 @@ import { machineOf } from '../../context/machine-state.ts';
 import { INTERRUPTED } from '../../terminals/ctrl-c.ts';
 import { commandFlags } from '../shared/command-flags.ts';
 import { optionProblem } from './ssh.ts';
-import { connect, routeOf, type SshRoute } from './ssh-connection.ts';
+import { connect, routeOf, type SshRoute, tellOfOtherUser } from './ssh-connection.ts';
 
 const usage = `usage: scp [-346ABCOpqRrsTv] [-c cipher] [-D sftp_server_path] [-F ssh_config]
            [-i identity_file] [-J destination] [-l limit] [-o ssh_option]
@@ -86,7 +86,7 @@ export const scp: ShellCommand = {
 
 /** @returns the exit status if the machine is unreachable */
 async function openEnd(io: CommandIo, name: string, route: SshRoute): Promise<End | number> {
-  const [, target, path = ''] = /^(?:[^@/:]+@)?([^/:]+):(.*)$/s.exec(name) ?? [];
+  const [, user = route.user, target, path = ''] = /^(?:([^@/:]+)@)?([^/:]+):(.*)$/s.exec(name) ?? [];
   if (target === undefined) {
     const full = resolvePath(io.cwd, name);
     return { path: name, remote: undefined, fs: io.fs, full };
@@ -97,6 +97,7 @@ async function openEnd(io: CommandIo, name: string, route: SshRoute): Promise<En
     return io.signal.aborted ? INTERRUPTED : 255;
   }
   const { host } = reached;
+  if (host !== 'laptop') tellOfOtherUser(io, user);
   const { fs } = io.memory.open(host, host === 'laptop' ? 'kubernetes-admin' : 'root').io(io.signal);
   return { path, remote: host, fs, full: resolvePath(home, path.replace(/^~(\/|$)/, `${home}/`) || '.') };
 }

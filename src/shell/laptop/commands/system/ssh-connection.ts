@@ -13,13 +13,14 @@ const SSH_PORT = '22';
 
 /** Settings of `-o` about keys, known hosts and the upkeep of a connection. */
 const HARMLESS_SETTING =
-  /^(BatchMode|CheckHostIP|Compression|Control\w+|Forward(Agent|X11)|GlobalKnownHostsFile|IdentitiesOnly|IdentityFile|LogLevel|\w+Authentications?|RequestTTY|ServerAlive\w+|StrictHostKeyChecking|TCPKeepAlive|User|UserKnownHostsFile)$/i;
-const WORKING_SETTING = /^(ConnectTimeout|HostName|Port|ProxyJump)$/i;
+  /^(BatchMode|CheckHostIP|Compression|Control\w+|Forward(Agent|X11)|GlobalKnownHostsFile|IdentitiesOnly|IdentityFile|LogLevel|\w+Authentications?|RequestTTY|ServerAlive\w+|StrictHostKeyChecking|TCPKeepAlive|UserKnownHostsFile)$/i;
+const WORKING_SETTING = /^(ConnectTimeout|HostName|Port|ProxyJump|User)$/i;
 
 export interface SshRoute {
   /** Replaces the destination's name. */
   readonly hostName: string | undefined;
   readonly port: string;
+  readonly user: string | undefined;
   /** Each is `[user@]host[:port]`. */
   readonly jumps: readonly string[];
   readonly timeoutMs: number;
@@ -40,9 +41,15 @@ export function routeOf(io: CommandIo, tool: string, flags: GivenFlags, port: st
   return {
     hostName: setting('hostname'),
     port: port ?? setting('port') ?? SSH_PORT,
+    user: setting('user'),
     jumps: jumps === 'none' ? [] : jumps.split(','),
     timeoutMs: Number(setting('connecttimeout')) * 1_000 || TCP_CONNECT_TIMEOUT_MS,
   };
+}
+
+/** The machines have no other account, but guides log in as `ubuntu` or `vagrant`, so the login goes on. */
+export function tellOfOtherUser(io: CommandIo, user: string | undefined): void {
+  if (user !== undefined && user !== 'root') io.stderr(`not simulated: the user ${user}. You are root instead.\n`);
 }
 
 /** Each jump host resolves and reaches the next one. @returns the machine, or ssh's error message */

@@ -8,7 +8,7 @@ import type { Screen } from '../../context/machine-shell.ts';
 import { INTERRUPTED } from '../../terminals/ctrl-c.ts';
 import { quote } from '../../text/bash-text.ts';
 import { commandFlags } from '../shared/command-flags.ts';
-import { connect, routeOf } from './ssh-connection.ts';
+import { connect, routeOf, tellOfOtherUser } from './ssh-connection.ts';
 
 const USAGE = 'usage: ssh [options] destination [command [argument ...]]';
 
@@ -16,9 +16,9 @@ const USAGE = 'usage: ssh [options] destination [command [argument ...]]';
 const ROOT_SHELL = /^(sudo -[is]|(sudo )?(su( -)?|bash( -l)?))$/;
 
 export const SSH_FLAGS: Support = {
-  works: '-f -G -J: -N -n -o: -p: -q -t -V',
+  works: '-f -G -J: -l: -N -n -o: -p: -q -t -V',
   harmless: {
-    'every login is root, and needs no key': '-l: -i: -A -a -K -k',
+    'a login needs no key': '-i: -A -a -K -k',
     'nothing is encrypted or compressed, and there is no display': '-4 -c: -m: -C -X -x -Y',
     'a command gets no terminal unless it asks for one': '-T',
   },
@@ -61,9 +61,11 @@ export const ssh: ShellCommand = {
     if (login === undefined) return fail(io, USAGE, 255);
     const target = login.replace(/^[^@]*@/, '');
     const route = routeOf(io, 'ssh', flags, flags.get('-p'));
+    const wantedUser = /^([^@]*)@/.exec(login)?.[1] ?? flags.get('-l') ?? route.user;
     if (flags.has('-G')) {
-      const user = /^([^@]*)@/.exec(login)?.[1] ?? flags.get('-l') ?? io.user;
-      io.stdout(`host ${target}\nuser ${user}\nhostname ${route.hostName ?? target}\nport ${route.port}\n`);
+      io.stdout(
+        `host ${target}\nuser ${wantedUser ?? io.user}\nhostname ${route.hostName ?? target}\nport ${route.port}\n`,
+      );
       return 0;
     }
     if (flags.has('-f') && !flags.has('-N') && command.length === 0)
@@ -72,6 +74,7 @@ export const ssh: ShellCommand = {
     const reached = await connect(io, target, route);
     if (typeof reached === 'string') return report(reached, io.signal.aborted ? INTERRUPTED : 255);
     const { host } = reached;
+    if (host !== 'laptop') tellOfOtherUser(io, wantedUser);
     if (flags.has('-N')) {
       io.expect(() => 'endless');
       if (!flags.has('-f')) await io.gateway.wait(() => false, io.signal);

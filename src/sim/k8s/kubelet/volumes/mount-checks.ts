@@ -99,6 +99,15 @@ export function mountOptionsOf(volume: PersistentVolume | undefined): readonly s
   return annotated?.split(',') ?? texts(volume, 'spec', 'mountOptions');
 }
 
+/** `ro` works, `noexec` is refused, and the others only tune caches, timeouts and the protocol. */
+const KNOWN_OPTION =
+  /^(r[ow]|noexec|defaults|hard|soft|(no)?(intr|lock|ac|resvport|atime|diratime|relatime|discard)|nodev|nosuid|a?sync|_netdev|debug|(proto=)?tcp|(nfs)?vers=(3|4(\.[012])?)|(timeo|retrans|[rw]size|actimeo|nconnect)=\d+)$/;
+
+export function unsimulatedOptions(volume: PersistentVolume | undefined): string[] {
+  const options = mountOptionsOf(volume).flatMap((list) => list.split(','));
+  return options.filter((option) => !KNOWN_OPTION.test(option.trim()));
+}
+
 export function mountCheck(
   me: NodeView,
   worker: VolumeUser,

@@ -25,6 +25,7 @@ import {
   mountCheck,
   mountOptionsOf,
   persistentVolumeOf,
+  unsimulatedOptions,
 } from './mount-checks.ts';
 import { TRUST_BUNDLES } from './trust-bundles.ts';
 import { applyFsGroup, fsGroupOf, giveToGroup } from './volume-ownership.ts';
@@ -88,7 +89,13 @@ export function tokenSource(
 /** Sets up or updates all volumes. @returns the volumes that failed; one that no container uses does not hold up the pod */
 export function setUpVolumes(me: KubeletMemory, io: Io, worker: PodWorker, view: EnvironmentView): VolumeProblem[] {
   return (worker.pod.spec.volumes ?? []).flatMap((given) => {
-    const problem = mountCheck(me, worker, persistentVolumeOf(worker, given)) ?? setUpGiven(io, worker, given, view);
+    const bound = persistentVolumeOf(worker, given);
+    // An unused volume must not change the node's own directories.
+    if ((given.hostPath ?? bound) !== undefined && !isUsed(worker.pod, given)) return [];
+    const problem = mountCheck(me, worker, bound) ?? setUpGiven(io, worker, given, view);
+    const ignored = problem === undefined ? unsimulatedOptions(bound) : [];
+    if (ignored.length > 0)
+      io.meetLimit(`not simulated: the mount options ${ignored.join(', ')} of ${bound?.metadata.name}`);
     if (problem === undefined || !isUsed(worker.pod, given)) return [];
     return { volume: boundName(worker, given) ?? given.name, ...problem };
   });
