@@ -9,7 +9,7 @@ import { createWebSocketStream, type WebSocket, WebSocketServer } from 'ws';
 import { parseRequest } from '../../../shell/laptop/network/http/convert-request.ts';
 import { PLAIN_FORM, wireOf } from '../../../shell/laptop/network/http/reply.ts';
 import { type HttpRequest, type HttpResponse, isOn } from '../../../sim/k8s/api/http.ts';
-import { badRequest, serviceUnavailable } from '../../../sim/k8s/api/status.ts';
+import { badRequest, notSimulated } from '../../../sim/k8s/api/status.ts';
 import type { ClientRequest, LiveWorld } from '../live-world.ts';
 import { framesOf, spdyChannels, websocketChannels } from './channels.ts';
 import { runExec } from './exec.ts';
@@ -80,7 +80,7 @@ export function serveUpgrade(options: UpgradeOptions, request: IncomingMessage, 
     return;
   }
   if (action === undefined || asked === undefined) {
-    refuse(socket, { status: 503, body: serviceUnavailable('not simulated: upgrading this connection') });
+    refuse(socket, { status: 501, body: notSimulated('upgrading this connection') });
     return;
   }
   const kind = action === 'portforward' ? 'portforward' : 'exec';

@@ -1,6 +1,7 @@
 /** All files that `kubeadm init` and `kubeadm join` create on every machine: the disks before anything is started. */
 
 import { ETCD_OPERATOR_EXAMPLES } from '../../addons/etcd-operator/manifest.ts';
+import { ETCDCTL_VARIABLES } from '../../k8s/api/protocols/etcdctl-variables.ts';
 import { CLOUD_IP, clustersOf, controlPlaneEndpoint, hostsOf } from '../spec/hosts.ts';
 import type { ClusterSpec } from '../spec/spec.ts';
 import { CLOUD_TOKEN_FILE, cloudFiles, cloudToken } from './cloud.ts';
@@ -160,9 +161,6 @@ ExecReload=/bin/kill -HUP $MAINPID
 WantedBy=multi-user.target
 `;
 
-/** Environment for etcdctl to reach the local member. Added for convenience, not by kubeadm. */
-const ETCDCTL_SETTINGS = `export ETCDCTL_ENDPOINTS=https://127.0.0.1:2379
-export ETCDCTL_CACERT=${PKI}/etcd/ca.crt
-export ETCDCTL_CERT=${PKI}/etcd/healthcheck-client.crt
-export ETCDCTL_KEY=${PKI}/etcd/healthcheck-client.key
-`;
+const ETCDCTL_SETTINGS = Object.entries(ETCDCTL_VARIABLES)
+  .map(([name, value]) => `export ${name}=${value}\n`)
+  .join('');

@@ -15,6 +15,7 @@ import { checkAggregatedApis, reviewApiServices } from './aggregate/api-service-
 import { reviewDefinitions } from './convert/custom-resource-definitions.ts';
 import { isBackendReply, isCheckReply, type ServerReply, type ServerStream } from './events.ts';
 import { assignFreeSeats } from './fairness/flow-control.ts';
+import { repairFlowDefaults } from './fairness/flow-defaults.ts';
 import { reviewFlowSchemas } from './fairness/flow-review.ts';
 import type { ApiServer, Server } from './memory.ts';
 import {
@@ -26,10 +27,13 @@ import {
   etcdReplied,
   eventLeaseGranted,
   expireRequest,
+  requestSelf,
   retryRequest,
+  SELF,
   seatRequest,
   takeRequest,
 } from './serving.ts';
+import { reloadAccessFile } from './start/access-settings.ts';
 import { bootstrap, bootstrapAnswered } from './start/bootstrap.ts';
 import {
   compactTick,
@@ -77,9 +81,11 @@ type ServerEvent =
         | 'SERVICE_RANGES'
         | 'POLICIES'
         | 'FLOW_SCHEMAS'
+        | 'FLOW_DEFAULTS'
         | 'ASK_PROGRESS'
         | 'CONFIGURED';
     }
+  | { type: 'OWN_REQUEST'; http: HttpRequest }
   | { type: 'API_SERVICE'; name: string }
   | { type: 'SEATS'; level: string }
   | { type: 'SEAT'; request: number; isLate: boolean }
@@ -140,7 +146,7 @@ export const apiserverMachine = setup({
     CANCELLED: { actions: ({ context, event }) => clientDisconnected(context, event.call) },
     REPLY: { actions: ({ context, event }) => replied(context, event) },
     STREAM: { actions: ({ context, event }) => streamed(context, event) },
-    FILE_CHANGED: { actions: ({ context }) => reloadCredentials(context) },
+    FILE_CHANGED: { actions: ({ context, event }) => reloadFile(context, event.path) },
     REWATCH: { actions: ({ context }) => openEtcdWatch(context) },
     LOAD: { actions: 'load' },
     BOOTSTRAP: { actions: 'bootstrap' },
@@ -150,6 +156,7 @@ export const apiserverMachine = setup({
     UNREADABLE: { actions: ({ context }) => logUnreadable(context) },
     MASTERS_CHANGED: { actions: ({ context }) => reconcileEndpoints(context) },
     BOOKMARKS: { actions: ({ context }) => sendBookmarks(context) },
+    OWN_REQUEST: { actions: ({ context, event }) => requestSelf(context, event.http, SELF) },
     API_SERVICES: { actions: ({ context }) => reviewApiServices(context) },
     API_SERVICE: { actions: ({ context, event }) => check(context, event.name) },
     SEATS: { actions: ({ context, event }) => assignFreeSeats(context, event.level) },
@@ -158,6 +165,7 @@ export const apiserverMachine = setup({
     SERVICE_RANGES: { actions: ({ context }) => reviewServiceRanges(context) },
     POLICIES: { actions: ({ context }) => typeCheckPolicies(context) },
     FLOW_SCHEMAS: { actions: ({ context }) => reviewFlowSchemas(context) },
+    FLOW_DEFAULTS: { actions: ({ context }) => repairFlowDefaults(context) },
     DEADLINE: { actions: ({ context, event }) => expireRequest(context, event.request) },
     ASK_PROGRESS: { actions: ({ context }) => askProgress(context) },
     WATCH_TIMEOUT: { actions: ({ context, event }) => timeoutWatch(context, event.call) },
@@ -200,6 +208,10 @@ export const apiserverMachine = setup({
     },
   },
 });
+
+function reloadFile(server: Server, path: string): undefined {
+  if (!reloadAccessFile(server, path)) reloadCredentials(server);
+}
 
 function replied(server: Server, event: ServerReply): undefined {
   if (isBackendReply(event)) return backendReplied(server, event);

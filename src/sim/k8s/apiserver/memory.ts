@@ -15,6 +15,7 @@ import type { Selector } from '../api/selector.ts';
 import type { KubeObject, PodDisruptionBudget, PolicyRule, Status, WatchEvent } from '../api/types.ts';
 import { imageTagOf } from '../client/settings/program-version.ts';
 import type { PodSecuritySettings } from './admit/admission-configuration.ts';
+import type { LackingCheck } from './admit/lacking-checks.ts';
 import type { HookRound } from './admit/webhooks.ts';
 import type { Audit, AuditEntry } from './audit/audit.ts';
 import type { AnonymousAccess } from './authenticate/anonymous-access.ts';
@@ -72,8 +73,12 @@ export interface ApiServer {
   staticTokens?: ReadonlyMap<string, User>;
   /** From --authorization-policy-file. */
   abacPolicies?: readonly JsonObject[];
+  /** From --authorization-config: the types that a reload must keep, and the match conditions of each authorizer, in their order. */
+  requiredAuthorizers?: readonly string[];
+  authorizerConditions?: readonly (readonly string[])[];
   /** From --admission-control-config-file. */
   podSecurity?: PodSecuritySettings;
+  lackingChecks?: readonly LackingCheck[];
   /** From --encryption-provider-config. `text` is the file's content when it was last read. */
   encryption?: { readonly path: string; readonly text: string | undefined; readonly providers: ProvidersByResource };
   /** When a component was last refused a creation, by user, resource and namespace. Only `monitor/handling.ts` reads it. */

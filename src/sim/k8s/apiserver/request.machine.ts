@@ -3,7 +3,7 @@
  * Models the handler chain of staging/src/k8s.io/apiserver (pkg/server/config.go DefaultBuildHandlerChain, pkg/endpoints/handlers).
  */
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
-import { unauthorized } from '../api/status.ts';
+import { notSimulated, unauthorized } from '../api/status.ts';
 import type { Status } from '../api/types.ts';
 import { admissionOf } from './admit/admission.ts';
 import { quotaAnswered } from './admit/resource-quota.ts';
@@ -19,7 +19,7 @@ import {
 } from './audit/audit.ts';
 import { authenticate, logRefusal } from './authenticate/authentication.ts';
 import { impersonate } from './authenticate/impersonation.ts';
-import { authorize, forbiddenStatus } from './authorize/authorization.ts';
+import { authorize, refusalOf } from './authorize/authorization.ts';
 import { type ConversionTag, conversionAnswered } from './convert/conversion.ts';
 import { answerNonResource } from './discover/discovery.ts';
 import { seated, takeSeat } from './fairness/flow-control.ts';
@@ -337,7 +337,7 @@ function authenticateRequest(server: Server, request: ApiRequest): undefined {
   if (!result.ok) {
     logRefusal(server, result.errors);
     request.accessReason = result.errors.at(-1);
-    refuse(request, unauthorized());
+    refuse(request, result.lacking === undefined ? unauthorized() : notSimulated(result.lacking));
     auditUnauthenticated(server, request);
     return;
   }
@@ -370,7 +370,7 @@ function authorizeRequest(server: Server, request: ApiRequest): undefined {
     if (problem !== undefined) refuseAt(request, 'validation', problem);
     return;
   }
-  const status = forbiddenStatus(request.attributes, decision.reason);
+  const status = refusalOf(request.attributes, decision);
   server.io.note(`denied by ${server.me.options.authorizationModes.join(',')}: ${status.message}`);
   deny(request, status);
 }

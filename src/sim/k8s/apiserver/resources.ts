@@ -4,8 +4,9 @@ import { kindsOfDefinition } from '../api/custom/custom-kind.ts';
 import type { Kind } from '../api/kind.ts';
 import type { CustomResourceDefinition } from '../api/kinds/cluster/customresourcedefinitions.ts';
 import { allKinds, builtInKind, otherVersions, previewVersions } from '../api/kinds.ts';
+import { parseApiVersion } from '../api/path.ts';
 import type { ApiServer } from './memory.ts';
-import { VERSION_SWITCHES } from './start/flag-values.ts';
+import { LACKING_VERSIONS, VERSION_SWITCHES } from './start/flag-values.ts';
 import type { ServerOptions } from './start/options.ts';
 
 export const DEFINITIONS = '/registry/apiextensions.k8s.io/customresourcedefinitions';
@@ -92,6 +93,14 @@ function isEnabled({ runtimeConfig }: ServerOptions, group: string, version: str
   const switches = Object.entries(VERSION_SWITCHES).filter(([, versions]) => versions.test(version));
   const last = switches.flatMap(([name]) => runtimeConfig.get(name) ?? []).at(-1);
   return last === undefined ? isStandard : last !== 'false';
+}
+
+/** The versions that --runtime-config switches on, but that are not simulated. */
+export function lackingVersions(options: ServerOptions): string[] {
+  return LACKING_VERSIONS.filter((name) => {
+    const { group, version } = parseApiVersion(name);
+    return isEnabled(options, group, version);
+  });
 }
 
 export function kindOfObject(object: { readonly apiVersion: string; readonly kind: string }): Kind | undefined {

@@ -1,14 +1,16 @@
 /** Elliptic curves, and the signatures of real certificates. */
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { p256, p384, p521 } from '@noble/curves/nist.js';
+import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
 import { isRsaSignature } from './rsa.ts';
 import type { Curve, EcdsaCurve, PublicKey } from './types.ts';
 
-export type Hash = 256 | 384 | 512;
+/** By its number of bits; 160 is SHA-1. */
+export type Hash = 160 | 256 | 384 | 512;
 
 const CURVES = { 'P-256': p256, 'P-384': p384, 'P-521': p521 };
-const HASHES = { 256: sha256, 384: sha384, 512: sha512 };
+const HASHES = { 160: sha1, 256: sha256, 384: sha384, 512: sha512 };
 
 /** @returns undefined if the secret is no key of this curve */
 export function publicPoint(curve: Curve, secret: Uint8Array): Uint8Array | undefined {

@@ -2,7 +2,7 @@
 import { certificateIn, parseCertificates, signingRequestIn } from './certificate.ts';
 import { TAG } from './der.ts';
 import { hasTrailingData, pemBlocks } from './pem.ts';
-import { partsOf, signatureProblem } from './x509.ts';
+import { signatureProblem } from './x509.ts';
 
 const MALFORMED = 'x509: malformed certificate';
 
@@ -15,10 +15,7 @@ export function signingRequestProblem(pem: string): string | undefined {
   const problem = structureProblem(block.bytes, [SIGNING_REQUEST]);
   if (problem !== undefined) return problem;
   if (hasTrailingData(block)) return 'asn1: syntax error: trailing data';
-  // Go accepts more algorithms in a request than are verified here, such as SHA-1.
-  return typeof partsOf(block.bytes).hash === 'number'
-    ? signatureProblem(block.bytes, request?.keyId ?? '')
-    : undefined;
+  return signatureProblem(block.bytes, request?.keyId ?? '', true);
 }
 
 /** Every block must be a certificate, as in the status of a CertificateSigningRequest. */

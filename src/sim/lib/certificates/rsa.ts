@@ -9,6 +9,7 @@ import { identifier, integer, nothing, octets, sequence } from './der.ts';
 import type { RsaPrivateKey, RsaPublicKey } from './types.ts';
 
 const HASH_NAMES: Readonly<Record<number, string>> = {
+  20: '1.3.14.3.2.26',
   32: '2.16.840.1.101.3.4.2.1',
   48: '2.16.840.1.101.3.4.2.2',
   64: '2.16.840.1.101.3.4.2.3',
@@ -102,7 +103,7 @@ export function rsaSignature(digest: Uint8Array, { publicKey: { modulus }, facto
   return bytesOfNumber(sum % numberOf(modulus), modulus.length);
 }
 
-/** @param digest  of SHA-256, SHA-384 or SHA-512 */
+/** @param digest  of SHA-1, SHA-256, SHA-384 or SHA-512 */
 export function isRsaSignature(signature: Uint8Array, digest: Uint8Array, key: RsaPublicKey): boolean {
   const { length } = key.modulus;
   const [number, modulus] = [numberOf(signature), numberOf(key.modulus)];

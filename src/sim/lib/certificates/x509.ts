@@ -60,14 +60,15 @@ const USAGES: ReadonlyMap<string, readonly KeyUsage[]> = new Map([
   ['2.5.29.37.0', ['server auth', 'client auth']],
 ]);
 
-/** OpenSSL's name of each signature algorithm, and its hash. Go refuses those without one as insecure, and calls them so. */
-const ALGORITHMS: ReadonlyMap<string, readonly [name: string, hash: Hash | string]> = new Map([
-  ['1.2.840.113549.1.1.4', ['md5WithRSAEncryption', 'MD5-RSA']],
-  ['1.2.840.113549.1.1.5', ['sha1WithRSAEncryption', 'SHA1-RSA']],
+/** OpenSSL's name of each signature algorithm, its hash, and Go's name for it if Go calls it insecure. */
+const ALGORITHMS: ReadonlyMap<string, readonly [name: string, hash?: Hash | undefined, insecure?: string]> = new Map([
+  ['1.2.840.113549.1.1.4', ['md5WithRSAEncryption', undefined, 'MD5-RSA']],
+  ['1.2.840.113549.1.1.5', ['sha1WithRSAEncryption', 160, 'SHA1-RSA']],
+  ['1.2.840.113549.1.1.10', ['rsassaPss']],
   ['1.2.840.113549.1.1.11', ['sha256WithRSAEncryption', 256]],
   ['1.2.840.113549.1.1.12', ['sha384WithRSAEncryption', 384]],
   ['1.2.840.113549.1.1.13', ['sha512WithRSAEncryption', 512]],
-  ['1.2.840.10045.4.1', ['ecdsa-with-SHA1', 'ECDSA-SHA1']],
+  ['1.2.840.10045.4.1', ['ecdsa-with-SHA1', 160, 'ECDSA-SHA1']],
   ['1.2.840.10045.4.3.2', ['ecdsa-with-SHA256', 256]],
   ['1.2.840.10045.4.3.3', ['ecdsa-with-SHA384', 384]],
   ['1.2.840.10045.4.3.4', ['ecdsa-with-SHA512', 512]],
@@ -107,12 +108,13 @@ export function readSigningRequest(bytes: Uint8Array): SigningRequest | undefine
 
 const isExtensionRequest = ([id]: Element[]): boolean => identifierIn(id) === EXTENSION_REQUEST;
 
-/** Why this key has not signed a real certificate or signing request, as Go says it. */
-export function signatureProblem(der: Uint8Array | string, keyId: string): string | undefined {
-  const { signed, algorithm, hash, signature } = partsOf(der);
+/** Why this key has not signed a real certificate or signing request, as Go says it. Go accepts SHA-1 only in a request. */
+export function signatureProblem(der: Uint8Array | string, keyId: string, isRequest = false): string | undefined {
+  const { signed, algorithm, hash, insecure, signature } = partsOf(der);
   const key = publicKeyOf(keyId);
+  if (insecure !== undefined && !(isRequest && hash === 160))
+    return `x509: cannot verify signature: insecure algorithm ${insecure}`;
   if (hash === undefined) return `not simulated: the signature algorithm ${algorithm}`;
-  if (typeof hash === 'string') return `x509: cannot verify signature: insecure algorithm ${hash}`;
   if (key !== undefined && signed !== undefined && isSignature(signature, signed.whole, hash, key)) return undefined;
   if (key === undefined || key.type === 'RSA') return 'crypto/rsa: verification error';
   return `x509: ${key.type === 'Ed25519' ? 'Ed25519' : 'ECDSA'} verification failure`;
@@ -126,8 +128,8 @@ export function partsOf(der: Uint8Array | string) {
   const [serial, , issuer, validity, subject, key] = fields;
   const extensions = extensionsIn(fields.find(({ tag }) => tag === TAG.explicit + 3));
   const id = identifierIn(childrenOf(signedWith)[0]);
-  const [algorithm, hash] = ALGORITHMS.get(id) ?? [id];
-  return { signed, version, serial, issuer, validity, subject, key, extensions, algorithm, hash, signature: bitsIn(signature) }; // biome-ignore format: one list
+  const [algorithm, hash, insecure] = ALGORITHMS.get(id) ?? [id];
+  return { signed, version, serial, issuer, validity, subject, key, extensions, algorithm, hash, insecure, signature: bitsIn(signature) }; // biome-ignore format: one list
 }
 
 /** The URIs among the alternative names of a certificate, such as a SPIFFE identity. Only a real certificate has any. */

@@ -77,7 +77,9 @@ export async function typeRecorded({ world, shell }: Laptop, run: Run): Promise<
   world.advance(200_000);
   // These commands moved to etcdutl in 3.6.
   const command = run.command.replace(/etcdctl (?=snapshot (status|restore))/g, 'etcdutl ');
-  return shell.runScript(`source /root/names\n${command}`);
+  // etcdctl refuses a flag beside its variable.
+  const unset = command.includes('--endpoints') ? '; unset ETCDCTL_ENDPOINTS' : '';
+  return shell.runScript(`source /root/names${unset}\n${command}`);
 }
 
 /** Runs one line of set-up.txt: `start NAME`, `kill NAME`, `wait SECONDS`, or a shell command. */

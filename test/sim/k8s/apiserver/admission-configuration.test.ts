@@ -6,7 +6,7 @@ const SETTINGS = 'apiVersion: pod-security.admission.config.k8s.io/v1\nkind: Pod
 
 const read = (text: string, others: Readonly<Record<string, string>> = {}) => {
   const files: Readonly<Record<string, string>> = { '/etc/pss.yaml': text, ...others };
-  return readAdmissionConfiguration('/etc/pss.yaml', (path) => files[path]);
+  return readAdmissionConfiguration('/etc/pss.yaml', { readFile: (path) => files[path], listFiles: () => [] });
 };
 
 it('reads the levels from another file, relative to its own', () => {

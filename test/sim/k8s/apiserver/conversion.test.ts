@@ -62,6 +62,16 @@ const callsOf = (world: World): number[] =>
   (world.kernel.state.processes.get('node-1/converter')!.memory as Converter).calls;
 
 describe('a conversion webhook', () => {
+  it('is not called for an admission rule that names another version, so that request is refused', () => {
+    const world = lit();
+    const rules = [{ apiGroups: ['ex.com'], apiVersions: ['v1'], operations: ['CREATE'], resources: ['lamps'] }];
+    const hook = { name: 'a.ex.com', rules, clientConfig: { url: 'https://192.168.56.21:1' }, failurePolicy: 'Ignore' };
+    const webhooks = [{ ...hook, sideEffects: 'None', admissionReviewVersions: ['v1'] }];
+    world.post('/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations', { metadata: { name: 'a' }, webhooks });
+    world.run(1);
+    expect([world.post(V1, lamp('v1', 'a', {})).status, world.post(V2, lamp('v2', 'b', {})).status]).toEqual([201, 501]);
+  });
+
   it('is called for writes and reads', () => {
     const world = lit();
     const made = world.post(V2, lamp('v2', 'a', { power: '5W' }));

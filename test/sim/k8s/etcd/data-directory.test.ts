@@ -105,6 +105,12 @@ describe('a restored snapshot', () => {
     expect([...restored.auth.roles.keys()]).toEqual(['dev']);
   });
 
+  it('keeps its compaction, and the versions of its keys', () => {
+    const compacted = storeAfter(...HISTORY, { method: 'Compact', revision: 5 });
+    const { mvcc } = restoredDisk(snapshotOf(compacted), plain).store;
+    expect([range(mvcc, ALL), range(mvcc, { ...ALL, revision: 4 })]).toEqual([range(compacted.mvcc, ALL), etcdErrors.compacted]);
+  });
+
   it('can begin at a higher revision, with all before it compacted', () => {
     const { mvcc } = restoredDisk(snapshotOf(store), { bumpRevision: 100, markCompacted: true }).store;
     expect([mvcc.revision, range(mvcc, { ...ALL, revision: 104 })]).toEqual([105, etcdErrors.compacted]);

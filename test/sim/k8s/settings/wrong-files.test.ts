@@ -14,7 +14,7 @@ const ERRORS = {
   config: (file) => text(parseConfiguration(file), 'error'),
   'admission-control-config-file': (file) =>
     text(
-      readAdmissionConfiguration('file', () => file),
+      readAdmissionConfiguration('file', { readFile: () => file, listFiles: () => [] }),
       'error',
     ),
   'audit-policy-file': (file) => `loading audit policy file: ${text(readAuditPolicy('file', file), 'error')}`,

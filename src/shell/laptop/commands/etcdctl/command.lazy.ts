@@ -19,7 +19,7 @@ import {
   parseOptions,
 } from './options.ts';
 import { hexFields } from './print.ts';
-import { commandHelp, commandUsage, globalOptions, groupHelp } from './usage.ts';
+import { commandHelp, commandUsage, globalOptions, groupHelp, groupUsage } from './usage.ts';
 
 const NOT_SIMULATED = ['completion'];
 
@@ -64,6 +64,8 @@ export async function runEtcdctl(args: readonly string[], io: CommandIo): Promis
       io.stdout(`${versionLines('etcdctl').join('\n')}\n`);
       return 0;
     }
+    const variable = options.conflictingVariable;
+    if (variable !== undefined) return refuseConflict(variable, io);
     const absent = unsimulatedUse(ETCDCTL_IDLE_FLAGS, name, options.used);
     if (absent !== undefined) return notSimulated(io, `etcdctl ${absent}`);
     io.stderr(options.notices('etcdctl', name, ETCDCTL_IDLE_FLAGS));
@@ -137,6 +139,16 @@ function splitWords(args: readonly string[]): { readonly name: string; readonly 
   return { name: names.join(' '), rest };
 }
 
+/** @source etcd:pkg/flags/flag.go */
+function refuseConflict(variable: string, io: CommandIo): number {
+  const ts = `${new Date(io.gateway.now(io.host)).toISOString().replace('Z', '')}000Z`;
+  const msg =
+    'conflicting environment variable is shadowed by corresponding command-line flag (either unset environment variable or disable flag))';
+  const line = { level: 'fatal', ts, caller: 'flags/flag.go:86', msg, 'environment-variable': variable };
+  io.stderr(`${JSON.stringify(line)}\n`);
+  return 1;
+}
+
 function failed(error: EtcdctlError, found: EtcdCommand | undefined, io: CommandIo): number {
   if (error.exitCode === 64 || error.message.startsWith('panic: ')) {
     io.stderr(`${error.message}\n`);
@@ -173,19 +185,24 @@ function fullWord(before: readonly string[], word: string): string {
   return words.includes(word) || matches.length !== 1 ? word : (matches[0] ?? word);
 }
 
+/** cobra refuses only an unknown first word. So `snapshot restore`, which has moved to etcdutl, prints the group's help and succeeds. */
 function noCommand(name: string, rest: readonly string[], io: CommandIo): number {
-  const [first = '', second] = name.split(' ');
+  const [first = ''] = name.split(' ');
   if (NOT_SIMULATED.includes(first)) return notSimulated(io, `etcdctl ${name}`);
-  if (first === '' || first === 'help' || (GROUPS[first] !== undefined && second === undefined)) {
-    parseOptions([], rest, io);
-    io.stdout(groupHelp(first === 'help' ? '' : first));
-    return 0;
+  const group = first === 'help' ? '' : first;
+  if (group !== '' && GROUPS[group] === undefined) {
+    io.stderr(`Error: unknown command "${first}" for "etcdctl"\nRun 'etcdctl --help' for usage.\n`);
+    return 1;
   }
-  const path = GROUPS[first] !== undefined ? `etcdctl ${first}` : 'etcdctl';
-  const unknown = GROUPS[first] !== undefined ? (second ?? '') : first;
-  const text = `unknown command "${unknown}" for "${path}"`;
-  io.stderr(`Error: ${text}\nRun '${path} --help' for usage.\n`);
-  return 1;
+  try {
+    parseOptions([], rest, io);
+  } catch (error) {
+    if (!(error instanceof EtcdctlError)) throw error;
+    io.stderr(`Error: ${error.message}\n${groupUsage(group)}\n`);
+    return error.exitCode;
+  }
+  io.stdout(groupHelp(group));
+  return 0;
 }
 
 function nextWords(before: readonly string[]): string[] {

@@ -1,5 +1,6 @@
 /** etcdctl's flags and the equivalent ETCDCTL_* variables. @source etcd:etcdctl/ctlv3/ctl.go */
 
+import { ETCDCTL_VARIABLES } from '../../../../sim/k8s/api/protocols/etcdctl-variables.ts';
 import { invalidFlagValue } from '../../../../sim/lib/flags/go-values.ts';
 import { type IdleFlags, noticesOfUse } from '../../../../sim/lib/flags/idle-flags.ts';
 import { flagErrorText, scanFlags } from '../../../../sim/lib/flags/scan.ts';
@@ -102,6 +103,8 @@ export const ETCDUTL_FLAGS = [
   flag('timeout', 'text', '10s', 'time to wait to obtain a file lock on db file, 0 to block indefinitely'),
 ];
 
+const variableOf = (name: string) => `ETCDCTL_${name.toUpperCase().replaceAll('-', '_')}`;
+
 export class EtcdctlOptions {
   readonly args: readonly string[];
   private readonly given: ReadonlyMap<string, string>;
@@ -122,7 +125,7 @@ export class EtcdctlOptions {
 
   text(name: string): string {
     const spec = this.specs.find((each) => each.name === name) ?? GLOBAL_FLAGS.find((each) => each.name === name);
-    const fromEnv = this.env.get(`ETCDCTL_${name.toUpperCase().replaceAll('-', '_')}`);
+    const fromEnv = this.env.get(variableOf(name));
     return this.given.get(name) ?? fromEnv ?? spec?.fallback ?? '';
   }
 
@@ -132,6 +135,12 @@ export class EtcdctlOptions {
 
   has(name: string): boolean {
     return this.given.has(name);
+  }
+
+  /** The variable of a global flag that is also given. The values that our `.bashrc` sets give way to the flags, because a real node lacks them. */
+  get conflictingVariable(): string | undefined {
+    const variables = GLOBAL_FLAGS.filter(({ name }) => this.has(name)).map(({ name }) => variableOf(name));
+    return variables.find((name) => this.env.has(name) && this.env.get(name) !== ETCDCTL_VARIABLES[name]);
   }
 
   /** The flags that have another value than their default. */

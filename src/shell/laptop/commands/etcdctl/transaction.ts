@@ -34,21 +34,25 @@ export const TXN_FLAGS: readonly FlagSpec[] = [
 
 export async function txn(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   if (options.args.length > 0) throw new EtcdctlError('txn command does not accept argument', BAD_ARGS);
-  const lines = io.stdin.split('\n');
+  // A line without its line break does not count.
+  const lines = io.stdin.split('\n').slice(0, -1);
   const say = (text: string) => {
     if (options.is('interactive')) io.stdout(`${text}\n`);
   };
-  const section = () => {
-    const end = lines.findIndex((line) => line.trim() === '');
-    const taken = lines.splice(0, end < 0 ? lines.length : end + 1);
-    return taken.map((line) => line.trim()).filter((line) => line !== '');
+  const section = <Item>(parse: (line: string) => Item): Item[] => {
+    const items: Item[] = [];
+    for (let line = lines.shift()?.trim(); line !== ''; line = lines.shift()?.trim()) {
+      if (line === undefined) throw new EtcdctlError('EOF', INVALID_INPUT);
+      items.push(parse(line));
+    }
+    return items;
   };
   say('compares:');
-  const compare = section().map(parseCompare);
+  const compare = section(parseCompare);
   say('success requests (get, put, del):');
-  const success = section().map((line) => parseOp(line, io));
+  const success = section((line) => parseOp(line, io));
   say('failure requests (get, put, del):');
-  const failure = section().map((line) => parseOp(line, io));
+  const failure = section((line) => parseOp(line, io));
   const response = await client.must('Txn', { method: 'Txn', compare, success, failure });
   io.stdout(txnText(response, success, failure, options));
   return 0;

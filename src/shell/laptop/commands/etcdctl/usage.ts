@@ -26,15 +26,18 @@ export function commandUsage({ usage, flags }: EtcdCommand, program = 'etcdctl')
 
 /** @param group  '' for etcdctl's top-level help */
 export function groupHelp(group: string): string {
+  return `${GROUPS[group] ?? 'A simple command line client for etcd3.'}\n\n${groupUsage(group)}${SEE_OPTIONS}`;
+}
+
+export function groupUsage(group: string): string {
   const path = `etcdctl ${group}`.trim();
-  const about = GROUPS[group] ?? 'A simple command line client for etcd3.';
   const own = Object.keys(commands).filter((name) => name.startsWith(`${group} `));
   const sections =
     group === ''
       ? Object.entries(SECTIONS).map(([title, names]) => `${title}\n${commandLines(names.split(' '))}`)
       : [`Available Commands:\n${commandLines(own.sort())}`, ownFlags([], group)];
-  const more = `Use "${path} [command] --help" for more information about a command.\n${SEE_OPTIONS}`;
-  return [`${about}\n`, `Usage:\n  ${path} [command]\n`, ...sections, more].join('\n');
+  const more = `Use "${path} [command] --help" for more information about a command.\n`;
+  return [`Usage:\n  ${path} [command]\n`, ...sections, more].join('\n');
 }
 
 export function globalOptions(): string {

@@ -13,6 +13,7 @@ export interface ResourceCheck {
   readonly subresource?: string;
   readonly namespace?: string;
   readonly name?: string;
+  readonly fieldSelector?: string;
   /** Service account to check; absent: the user who sent the request. */
   readonly account?: { readonly namespace: string; readonly name: string };
 }
@@ -45,15 +46,14 @@ export function authorization(): readonly Overload[] {
     resourceCheck: { ...resourceCheck, ...more },
   });
   return [
-    ...['path', 'group', 'resource', 'subresource', 'namespace', 'name'].map((field) =>
+    ...['path', 'group', 'resource', 'subresource', 'namespace', 'name', 'fieldSelector'].map((field) =>
       overload(`authorizer ${field}(string): authorizer`, (from: Check, value: string) => {
         if ((field === 'path' || field === 'resource') && value.trim() === '') fail(`${field} must not be empty`);
         return narrowed(from, { [field]: value });
       }),
     ),
-    ...['field', 'label'].map((kind) =>
-      overload(`authorizer ${kind}Selector(string): authorizer`, (from: Check) => from),
-    ),
+    // Only a webhook would look at the labels.
+    overload('authorizer labelSelector(string): authorizer', (from: Check) => from),
     overload('authorizer serviceAccount(string, string): authorizer', (from: Check, namespace: string, name: string) =>
       narrowed(from, { account: { namespace, name } }),
     ),

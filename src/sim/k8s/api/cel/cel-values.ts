@@ -65,6 +65,9 @@ export function valueIn(map: CelMap, key: unknown): unknown {
   return typeof key === 'string' && Object.hasOwn(map, key) ? Reflect.get(map, key) : undefined;
 }
 
+/** The type that a literal such as `Object.spec{…}` was written with. */
+export const literalTypes = new WeakMap<object, string>();
+
 const unorderedLists = new WeakSet<readonly unknown[]>();
 
 /** Marks a list of the type `set` or `map`, whose order does not matter for equality. */

@@ -12,6 +12,7 @@ import {
   fail,
   isMap,
   isOptional,
+  literalTypes,
   mapOf,
   Opaque,
   optional,
@@ -31,14 +32,20 @@ interface Scope {
   readonly work: { steps: number };
 }
 
-/** Evaluates an expression. `cel-values.ts` describes the values of the variables and of the result. */
-export function evaluateCel(expression: string, variables: Readonly<Record<string, unknown>>): CelResult {
+/**
+ * Evaluates an expression. `cel-values.ts` describes the values of the variables and of the result.
+ * @param total  the steps of this evaluation are added to it
+ */
+export function evaluateCel(expression: string, variables: Readonly<Record<string, unknown>>, total = { steps: 0 }): CelResult {
   const parsed = parseCel(expression);
   if (!('tree' in parsed)) return { ok: false, error: parsed.text };
+  const work = { steps: 0 };
   try {
-    return { ok: true, value: evaluate(parsed.tree, { variables, work: { steps: 0 } }) };
+    return { ok: true, value: evaluate(parsed.tree, { variables, work }) };
   } catch (error) {
     return { ok: false, error: errorMessage(error) };
+  } finally {
+    total.steps += work.steps;
   }
 }
 
@@ -77,7 +84,10 @@ function evaluate(node: Expression, scope: Scope): unknown {
         const item = mayLack ? unwrapped(evaluate(value, scope)) : evaluate(value, scope);
         return item === undefined ? [] : [[key && evaluate(key, scope), item] as const];
       });
-      return node.kind === 'map' ? mapOf(entries) : entries.map(([, item]) => item);
+      if (node.kind === 'list') return entries.map(([, item]) => item);
+      const map = mapOf(entries);
+      if (node.typeName !== undefined) literalTypes.set(map, node.typeName);
+      return map;
     }
     case 'call':
       return counted(call(node, scope), scope);

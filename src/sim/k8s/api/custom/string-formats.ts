@@ -67,9 +67,12 @@ function isHostname(text: string): boolean {
   return /\.\p{L}{2,}$/u.test(text) && labels.every((label) => /^[a\d]([a\d-]{0,61}[a\d])?$/.test(label));
 }
 
-/** `name@domain` or `Name <name@domain>`, perhaps with a `(comment)` at the end. @source go:net/mail ParseAddress */
+/** `name@domain` or `Name <name@domain>`, perhaps with a `(comment)` at the end, or alone in a `group: …;`. @source go:net/mail ParseAddress */
 function isEmail(text: string): boolean {
-  const bare = text.replace(/\([^()]*\) *$/, '').trim();
+  const bare = text
+    .replace(/\([^()]*\) *$/, '')
+    .replace(/^[^:@<>"]+:(.*); *$/, '$1')
+    .trim();
   const address = /^[^<>@]*<([^<>]*)>$/.exec(bare)?.[1] ?? bare;
   const at = address.lastIndexOf('@');
   const [local, domain] = [address.slice(0, at), address.slice(at + 1)];

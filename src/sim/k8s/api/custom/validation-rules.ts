@@ -47,13 +47,22 @@ export function validateRules(
   old: unknown,
   warn?: (text: string) => void,
 ): readonly FieldError[] {
+  const total = { steps: 0 };
   const check = (part: Part): readonly FieldError[] => {
     if (part.value === undefined || part.value === null) return [];
-    const own = (part.schema['x-kubernetes-validations'] ?? []).flatMap((rule) => broken(rule, part, warn) ?? []);
+    const own = (part.schema['x-kubernetes-validations'] ?? []).flatMap((rule) => {
+      if (total.steps > COST_BUDGET) return [];
+      const error = broken(rule, part, total, warn);
+      return total.steps > COST_BUDGET ? invalid(part.path || NO_FIELD, part.schema.type ?? 'object', OUT_OF_BUDGET) : (error ?? []);
+    });
     return [...own, ...partsOf(part).flatMap(check)];
   };
   return check({ schema, value, old, path: '' });
 }
+
+/** What all rules of one object may cost together. */
+const COST_BUDGET = 10_000_000;
+const OUT_OF_BUDGET = 'validation failed due to running out of cost budget, no further validation rules will be run';
 
 function partsOf(parent: Part): readonly Part[] {
   const { schema, value, old, path } = parent;
@@ -86,7 +95,7 @@ const REASONS: Readonly<Record<string, FieldErrorType>> = {
 };
 
 /** Ratcheting excuses neither a transition rule nor a rule that cannot be evaluated. */
-function broken(rule: ValidationRule, part: Part, warn?: (text: string) => void): FieldError | undefined {
+function broken(rule: ValidationRule, part: Part, total: { steps: number }, warn?: (text: string) => void): FieldError | undefined {
   const { schema, value, path } = part;
   const old = part.old ?? undefined;
   const aboutChange = /\boldSelf\b/.test(rule.rule);
@@ -96,7 +105,7 @@ function broken(rule: ValidationRule, part: Part, warn?: (text: string) => void)
     self: celValue(schema, value),
     oldSelf: rule.optionalOldSelf === true ? optional(before) : before,
   };
-  const result = evaluateCel(rule.rule, variables);
+  const result = evaluateCel(rule.rule, variables, total);
   if (result.ok && result.value === true) return undefined;
   if (!result.ok) {
     const detail = `${failureText(result.error)}: ${(rule.message || rule.rule).trim()}`;

@@ -114,7 +114,7 @@ ResourceMetricSource name!:core.ResourceName target!:MetricTarget
 ExternalMetricSource metric!:MetricIdentifier target!:MetricTarget
 ObjectMetricSource describedObject!:CrossVersionObjectReference target!:MetricTarget metric!:MetricIdentifier
 PodsMetricSource metric!:MetricIdentifier target!:MetricTarget
-HPAScalingRules stabilizationWindowSeconds#3:*int32 selectPolicy#1:*ScalingPolicySelect policies:[]HPAScalingPolicy
+HPAScalingRules stabilizationWindowSeconds#3:*int32 selectPolicy#1:*ScalingPolicySelect policies:*[]HPAScalingPolicy
   tolerance#4:*Quantity
 PodsMetricStatus metric!:MetricIdentifier current!:MetricValueStatus
 ContainerResourceMetricStatus name!:core.ResourceName current!:MetricValueStatus container!:string

@@ -156,6 +156,7 @@ function validateRules(errors: FieldError[], rules: ScalingRules | undefined, fi
     errors.push(notSupported(`${field}.selectPolicy`, selectPolicy, SELECT_POLICIES));
   }
   if (rules.tolerance !== undefined) validateResourceQuantity(errors, '', rules.tolerance, `${field}.tolerance`);
+  if (policies.length === 0) errors.push(required(`${field}.policies`, 'must specify at least one Policy'));
   policies.forEach(({ type, value, periodSeconds }, i) => {
     const path = `${field}.policies[${i}]`;
     if (type !== 'Pods' && type !== 'Percent') errors.push(notSupported(`${path}.type`, type, ['Percent', 'Pods']));

@@ -4,16 +4,19 @@
  */
 
 import { record } from '../../../lib/fields.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
 import { semanticEqual } from '../equal.ts';
 import { duplicate, type FieldError, forbiddenField, invalid } from '../field-error.ts';
 import type { Node } from '../types.ts';
 import { textsIn } from './fields.ts';
 import { validateCidr } from './network/address-validation.ts';
+import { validateTaintsAnnotation } from './pods/old-annotations.ts';
 import { validateTaints } from './pods/placement-validation.ts';
 import { validateResourceQuantity } from './pods/resource-validation.ts';
 
 export function validateNode(node: Node): readonly FieldError[] {
   const errors: FieldError[] = [];
+  validateTaintsAnnotation(errors, node.metadata.annotations ?? {});
   if (node.spec?.taints !== undefined) validateTaints(errors, node.spec.taints, 'metadata.taints');
   for (const list of ['capacity', 'allocatable'] as const) {
     const amounts = node.status?.[list];
@@ -36,6 +39,11 @@ export function validateNode(node: Node): readonly FieldError[] {
 function validateDeclaredFeatures(errors: FieldError[], features: readonly string[]): void {
   features.forEach((feature, i) => {
     const [field, previous = ''] = [`status.declaredFeatures[${i}]`, features[i - 1]];
+    if (!/^[A-Z][a-zA-Z0-9]*(\/[a-zA-Z][a-zA-Z0-9]*)*$/.test(feature)) {
+      const rule =
+        "must start with an UpperCamelCase segment, with subsequent segments separated by '/' (e.g., MyFeature or MyFeature/mySubFeature), and contain only alphanumeric characters and slashes";
+      errors.push(invalid(field, feature, `invalid feature name ${goQuote(feature)}: ${rule}`));
+    }
     if (i > 0 && feature === previous) errors.push(duplicate(field, feature));
     else if (feature < previous) errors.push(invalid(field, feature, 'list must be sorted alphabetically'));
   });

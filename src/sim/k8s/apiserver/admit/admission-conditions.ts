@@ -7,11 +7,13 @@ import { evaluateCel } from '../../api/cel/cel.lazy.ts';
 import type { CelResult } from '../../api/cel/cel.ts';
 import { type Authorize, authorizerVariables } from '../../api/cel/cel-authorizer.ts';
 import { fail } from '../../api/cel/cel-values.ts';
+import { parseFieldSelector } from '../../api/field-selector.ts';
 import type { KubeObject } from '../../api/types.ts';
 import type { NamedExpression } from '../../api/validation/admission-policy.ts';
 import { serviceAccountUser } from '../authenticate/authentication.ts';
 import { impersonated } from '../authenticate/impersonation.ts';
 import { authorize } from '../authorize/authorization.ts';
+import { unknownDecision } from '../authorize/authorization-webhook.ts';
 import { cached } from '../watch/watch-cache.ts';
 import type { Admission } from './admission-plugin.ts';
 import { admissionRequest } from './admission-review.ts';
@@ -34,7 +36,7 @@ export function celVariables(admission: Admission, review: Review, params?: Kube
 
 /** The CEL `authorizer`: checks permissions of the requesting user or of a service account. */
 function authorizerOf({ server, user, kind, subresource, namespace, name }: Admission): Variables {
-  const authorizeCheck: Authorize = ({ account, ...resourceCheck }, verb) => {
+  const authorizeCheck: Authorize = ({ account, fieldSelector = '', ...resourceCheck }, verb) => {
     const nothing = {
       group: '',
       version: '*',
@@ -43,11 +45,17 @@ function authorizerOf({ server, user, kind, subresource, namespace, name }: Admi
       namespace: '',
       name: '',
       path: '',
-      fields: [],
     };
     const who =
       account === undefined ? user : impersonated({ user: serviceAccountUser(account.namespace, account.name) });
-    return authorize(server.me, { ...nothing, ...resourceCheck, user: who, verb });
+    const parsed = parseFieldSelector(fieldSelector);
+    const fields = parsed.ok ? parsed.selector : [];
+    const decision = authorize(server.me, { ...nothing, ...resourceCheck, fields, user: who, verb });
+    if (!decision.isUnknown) return decision;
+    // A policy may ignore the failure, so the limit is recorded here.
+    const { message = '' } = unknownDecision();
+    server.io.meetLimit(message);
+    return fail(message);
   };
   return authorizerVariables(authorizeCheck, {
     group: kind.group,

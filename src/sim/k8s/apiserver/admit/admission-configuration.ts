@@ -6,10 +6,12 @@
 import { at, objects, text, texts } from '../../../lib/fields.ts';
 import type { Support } from '../../../lib/flags/support.ts';
 import { normalPath, parentOf } from '../../../lib/paths.ts';
+import { loadYamlDocuments } from '../../../lib/yaml/load.ts';
 import { aggregateText, duplicate, type FieldError, fieldErrorText, goJson, invalid } from '../../api/field-error.ts';
 import { isDnsLabel, isDnsSubdomain } from '../../api/names.ts';
 import { LEVELS, type Level, type Rule } from '../../api/pods/pod-security-checks.ts';
 import { decodeConfiguration } from '../start/configuration-file.ts';
+import { type Files, type LackingCheck, lackingChecksOf } from './lacking-checks.ts';
 
 /** How PodSecurity treats namespaces without labels, and who is exempt. */
 export interface PodSecuritySettings {
@@ -37,6 +39,7 @@ export type AdmissionConfiguration =
       readonly podSecurity: PodSecuritySettings;
       /** Other plugins that the file configures. */
       readonly others: readonly string[];
+      readonly lackingChecks: readonly LackingCheck[];
     }
   /** `isFatal`: the server crashes instead of returning the error. */
   | { readonly ok: false; readonly error: string; readonly isFatal?: true };
@@ -53,29 +56,31 @@ const POD_SECURITY_FIELDS: Support = {
 
 const failed = (error: string): AdmissionConfiguration => ({ ok: false, error: `failed to apply admission: ${error}` });
 
-export function readAdmissionConfiguration(
-  path: string,
-  read: (path: string) => string | undefined,
-): AdmissionConfiguration {
-  const content = read(path);
+export function readAdmissionConfiguration(path: string, files: Files): AdmissionConfiguration {
+  const content = files.readFile(path);
   const unreadable = `failed to read plugin config: unable to read admission control configuration from "${path}"`;
   if (content === undefined) return failed(`${unreadable} [open ${path}: no such file or directory]`);
   const file = decodeConfiguration(content, 'AdmissionConfiguration', FILE_FIELDS);
   if (typeof file === 'string') return failed(`failed to read plugin config: ${file}`);
   const plugins = objects(file.fields, 'plugins');
-  const own = plugins.find(({ name }) => name === 'PodSecurity');
-  const others = plugins.flatMap(({ name }) => (name === 'PodSecurity' ? [] : [String(name)]));
   // The settings are in the file itself, or in one that it names.
-  const [inline, named] = [at(own, 'configuration'), text(own, 'path')];
-  if (!inline && named === '') return { ok: true, podSecurity: DEFAULT_SETTINGS, others };
-  const place = named.startsWith('/') ? named : normalPath(`${parentOf(path)}/${named}`);
-  const written = inline ? goJson(inline) : read(place);
-  if (written === undefined) {
-    const error = `Couldn't open admission plugin configuration ${place}: &fs.PathError{Op:"open", Path:"${place}", Err:0x2}`;
+  const configured = plugins.flatMap((plugin) => {
+    const [name, inline, named] = [text(plugin, 'name'), at(plugin, 'configuration'), text(plugin, 'path')];
+    const place = named.startsWith('/') ? named : normalPath(`${parentOf(path)}/${named}`);
+    return !inline && named === '' ? [] : { name, place, written: inline ? goJson(inline) : files.readFile(place) };
+  });
+  const own = configured.find(({ name }) => name === 'PodSecurity');
+  if (own !== undefined && own.written === undefined) {
+    const error = `Couldn't open admission plugin configuration ${own.place}: &fs.PathError{Op:"open", Path:"${own.place}", Err:0x2}`;
     return { ok: false, error, isFatal: true };
   }
-  const podSecurity = settingsIn(written);
-  return typeof podSecurity === 'string' ? failed(podSecurity) : { ok: true, podSecurity, others };
+  const podSecurity = own?.written === undefined ? DEFAULT_SETTINGS : settingsIn(own.written);
+  if (typeof podSecurity === 'string') return failed(podSecurity);
+  const others = plugins.flatMap(({ name }) => (name === 'PodSecurity' ? [] : [String(name)]));
+  const lackingChecks = configured.flatMap(({ name, written = '' }) =>
+    lackingChecksOf(name, loadYamlDocuments(written)[0], files),
+  );
+  return { ok: true, podSecurity, others, lackingChecks };
 }
 
 function settingsIn(content: string): PodSecuritySettings | string {

@@ -4,7 +4,8 @@
  */
 import type { Kind } from '../../api/kind.ts';
 import { matchesSelector, selectorOf } from '../../api/selector.ts';
-import type { LabelSelector } from '../../api/types.ts';
+import { notSimulated } from '../../api/status.ts';
+import type { LabelSelector, Status } from '../../api/types.ts';
 import { versionsOf } from '../resources.ts';
 import { cached } from '../watch/watch-cache.ts';
 import type { Admission } from './admission-plugin.ts';
@@ -37,9 +38,35 @@ export function matchingVersion(
   const requested = requestedVersion(admission);
   const isNamed = (version: Kind) => rules.some((rule) => matchesRule(rule, admission, version));
   if (isNamed(requested)) return requested;
-  // A conversion webhook cannot be called in the middle of admission.
-  if (matchPolicy === 'Exact' || requested.converter !== undefined) return undefined;
+  if (matchPolicy === 'Exact') return undefined;
   return versionsOf(admission.server.me, requested).find(isNamed);
+}
+
+/** A conversion webhook cannot be called in the middle of admission. */
+export function conversionLimit(admission: Admission, version: Kind): Status | undefined {
+  const { converter, apiVersion } = requestedVersion(admission);
+  if (converter === undefined || apiVersion === version.apiVersion) return undefined;
+  return notSimulated(`calling a conversion webhook for an admission rule that names only ${version.apiVersion}`);
+}
+
+/** An object can outlive its namespace, if somebody has removed the namespace's finalizer. */
+export function isNamespaceGone({ server, kind, namespace }: Admission): boolean {
+  return kind.namespaced && cached(server.me, '/registry/namespaces', namespace) === undefined;
+}
+
+/** The selector cannot be evaluated then, which fails a request that matches otherwise. */
+export function needsGoneNamespace(
+  admission: Admission,
+  { namespaceSelector }: { namespaceSelector?: LabelSelector },
+): boolean {
+  return (
+    (namespaceSelector?.matchLabels ?? namespaceSelector?.matchExpressions) !== undefined && isNamespaceGone(admission)
+  );
+}
+
+/** The deletion of a collection has no name, although each object is admitted on its own. */
+export function requestedName({ request, name }: Admission): string {
+  return request.parent === undefined ? name : '';
 }
 
 function matchesRule(rule: ResourceRule, admission: Admission, { group, version, plural, namespaced }: Kind): boolean {
@@ -48,7 +75,7 @@ function matchesRule(rule: ResourceRule, admission: Admission, { group, version,
     list !== undefined && (list.includes('*') || list.includes(value));
   if (!has(operations, admission.operation) || !has(apiGroups, group) || !has(apiVersions, version)) return false;
   if (scope !== '*' && (scope === 'Namespaced') !== namespaced) return false;
-  if (resourceNames.length > 0 && !resourceNames.includes(admission.name)) return false;
+  if (resourceNames.length > 0 && !resourceNames.includes(requestedName(admission))) return false;
   return resources.some((text) => {
     const [resource, part = ''] = text.split('/');
     return (resource === '*' || resource === plural) && (part === '*' || part === admission.subresource);

@@ -3,10 +3,12 @@
  * @source plugin/pkg/admission
  */
 
-import { text } from '../../../lib/fields.ts';
+import { record, text } from '../../../lib/fields.ts';
 import { DEFAULT_STORAGE_CLASS_ANNOTATIONS, newestDefault } from '../../api/default-class.ts';
 import { notFound } from '../../api/status.ts';
 import type { Container, KubeObject, Node, Pod, Status, Toleration } from '../../api/types.ts';
+import { requestLater } from '../own-request.ts';
+import { isDryRun } from '../request.ts';
 import { cached, cachedIn } from '../watch/watch-cache.ts';
 import { type Admission, type AdmissionResult, forbid, isNewPod, type MutatingPlugin } from './admission-plugin.ts';
 import { limitDefaults } from './limit-ranger.ts';
@@ -17,12 +19,14 @@ import { serviceAccountDefaults } from './service-account-admission.ts';
 
 /** By plugin name; flags decide which run and in which order. */
 export const mutatingPlugins: ReadonlyMap<string, MutatingPlugin> = new Map<string, MutatingPlugin>([
+  ['NamespaceAutoProvision', provideNamespace],
   ['NamespaceLifecycle', namespaceLifecycle],
   ['LimitRanger', limitDefaults],
   ['ServiceAccount', serviceAccountDefaults],
   ['NodeRestriction', restrictNode],
   ['TaintNodesByCondition', taintNewNode],
   ['AlwaysPullImages', alwaysPull],
+  ['PodNodeSelector', namespaceNodeSelector],
   ['Priority', priority],
   ['DefaultTolerationSeconds', defaultTolerations],
   ['DefaultStorageClass', defaultStorageClass],
@@ -32,6 +36,15 @@ export const mutatingPlugins: ReadonlyMap<string, MutatingPlugin> = new Map<stri
   ['PodTopologyLabels', topologyLabels],
   ['MutatingAdmissionPolicy', mutatingPolicies],
 ]);
+
+/** Creates the namespace of a new object. The request waits for it. */
+function provideNamespace(admission: Admission, object: KubeObject): AdmissionResult {
+  const { server, request, kind, operation, namespace: name } = admission;
+  if (!kind.namespaced || operation !== 'CREATE' || isDryRun(request)) return object;
+  if (cached(server.me, '/registry/namespaces', name) !== undefined) return object;
+  requestLater(server, { method: 'POST', path: '/api/v1/namespaces', body: { metadata: { name } } });
+  return { refused: notFound({ group: '', resource: 'namespaces' }, name), retries: 1 };
+}
 
 /** Refuses to create objects in a namespace that does not exist or is terminating. */
 function namespaceLifecycle(admission: Admission, object: KubeObject): AdmissionResult {
@@ -90,6 +103,22 @@ function alwaysPull(admission: Admission, object: KubeObject): AdmissionResult {
 function imagesOf({ spec }: Pod): (string | undefined)[] {
   return [...(spec.initContainers ?? []), ...spec.containers].map(({ image }) => image);
 }
+
+/** Adds the node selector of the namespace's annotation to each new pod. */
+function namespaceNodeSelector(admission: Admission, object: KubeObject): AdmissionResult {
+  const around = cached(admission.server.me, '/registry/namespaces', admission.namespace);
+  const written = around?.metadata.annotations?.[NODE_SELECTOR] ?? '';
+  if (!isNewPod(admission) || written === '') return object;
+  const terms = written.split(',').map((term) => term.split('=').map((part) => part.trim()));
+  const wrong = terms.find((term) => term.length !== 2);
+  if (wrong !== undefined) return { refused: forbid(admission, `invalid selector: [${wrong.join(' ')}]`) };
+  const own = record(object, 'spec', 'nodeSelector');
+  if (terms.some(([key = '', value]) => (own[key] ?? value) !== value))
+    return { refused: forbid(admission, 'pod node label selector conflicts with its namespace node label selector') };
+  return { ...object, spec: { ...record(object, 'spec'), nodeSelector: { ...Object.fromEntries(terms), ...own } } };
+}
+
+const NODE_SELECTOR = 'scheduler.alpha.kubernetes.io/node-selector';
 
 interface PriorityClass extends KubeObject {
   readonly value?: number;

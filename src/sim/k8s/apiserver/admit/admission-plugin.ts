@@ -2,6 +2,7 @@
 import type { Kind } from '../../api/kind.ts';
 import { forbidden } from '../../api/status.ts';
 import type { KubeObject, Status } from '../../api/types.ts';
+import { unlessWebhookDecides } from '../authorize/authorization-webhook.ts';
 import type { ApiRequest, Server, User } from '../memory.ts';
 
 export interface Admission {
@@ -39,6 +40,11 @@ export function isRefusal(result: AdmissionResult): result is Refusal {
 /** `pods "web" is forbidden: detail` */
 export function forbid({ kind, name }: Admission, detail: string, objectName = name): Status {
   return forbidden({ group: kind.group, resource: kind.plural }, objectName, detail);
+}
+
+/** Refuses because the authorizers have not allowed something. */
+export function lacksRight(admission: Admission, detail: string): Status {
+  return unlessWebhookDecides(admission.server.me, forbid(admission, detail));
 }
 
 /** Adds an annotation to the request's audit events. The first value of a key stays. */

@@ -23,6 +23,7 @@ import { groupVersionKindText } from '../../api/encoding/wrong-type.ts';
 import type { Kind } from '../../api/kind.ts';
 import { subresourceInfo } from '../discover/discovery-resources.ts';
 import { deleteOptions, isDryRun } from '../request.ts';
+import { requestedName } from './admission-match.ts';
 import type { Admission } from './admission-plugin.ts';
 import { namespaceOf, type Review, requestedVersion } from './reviewed-request.ts';
 import { decodeAnswer, STATUS, UID } from './webhook-answer.ts';
@@ -76,7 +77,7 @@ export function admissionReview(admission: Admission, review: Review, uid: strin
 /** The request without its objects; CEL knows it as `request`. */
 export function admissionRequest(admission: Admission, { version, object }: Review): object {
   const { request, user, subresource, operation } = admission;
-  const name = operation === 'CREATE' && object?.metadata?.name === '' ? '' : admission.name;
+  const name = operation === 'CREATE' && object?.metadata?.name === '' ? '' : requestedName(admission);
   const requested = requestedVersion(admission);
   const typeOf = (kind: Kind) => {
     const part = subresourceInfo(kind, subresource);

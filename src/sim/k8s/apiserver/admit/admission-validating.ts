@@ -3,18 +3,20 @@
  * @source staging/src/k8s.io/apiserver/pkg/admission/plugin/namespace/lifecycle/admission.go, plugin/pkg/admission
  */
 
-import { text } from '../../../lib/fields.ts';
+import { objects, text } from '../../../lib/fields.ts';
 import { requestedSubject } from '../../api/certificates/requested-subject.ts';
 import { semanticEqual } from '../../api/equal.ts';
 import { compareQuantities } from '../../api/quantity.ts';
-import { forbidden } from '../../api/status.ts';
+import { forbidden, notFound } from '../../api/status.ts';
 import type { KubeObject, PersistentVolumeClaim, Status } from '../../api/types.ts';
 import { classOfClaim } from '../../api/volume-match.ts';
 import { mayUseSigner } from '../authorize/signers.ts';
 import { cached, cachedIn } from '../watch/watch-cache.ts';
-import { type Admission, forbid, type ValidatingPlugin } from './admission-plugin.ts';
+import { isNamespaceGone } from './admission-match.ts';
+import { type Admission, forbid, lacksRight, type ValidatingPlugin } from './admission-plugin.ts';
 import { limitBounds } from './limit-ranger.ts';
 import { nodeRestriction } from './nodes/node-restriction.ts';
+import { checkOwnerPermissions } from './owner-permissions.ts';
 import { resizeWithDeclaredFeatures, resizeWithinNode } from './pod-resize-validator.ts';
 import { podSecurity } from './pod-security.ts';
 import { validateOverhead } from './runtime-class.ts';
@@ -24,6 +26,8 @@ import { validatingPolicies } from './validating-policies.ts';
 /** By plugin name; flags decide which run and in which order. */
 export const validatingPlugins: ReadonlyMap<string, ValidatingPlugin> = new Map<string, ValidatingPlugin>([
   ['NamespaceLifecycle', protectNamespaces],
+  ['NamespaceExists', namespaceExists],
+  ['LimitPodHardAntiAffinityTopology', antiAffinityByHost],
   ['LimitRanger', limitBounds],
   ['ServiceAccount', mountableSecrets],
   // A deletion does not pass the mutating plugins.
@@ -33,6 +37,7 @@ export const validatingPlugins: ReadonlyMap<string, ValidatingPlugin> = new Map<
   ],
   ['PodSecurity', podSecurity],
   ['Priority', oneDefaultPriority],
+  ['OwnerReferencesPermissionEnforcement', checkOwnerPermissions],
   ['PersistentVolumeClaimResize', validateExpansion],
   ['RuntimeClass', validateOverhead],
   ['CertificateApproval', checkApprovalPermission],
@@ -55,6 +60,28 @@ function protectNamespaces(admission: Admission): Status | undefined {
     return forbid(admission, 'this namespace may not be deleted');
   }
   return undefined;
+}
+
+function namespaceExists(admission: Admission): Status | undefined {
+  return isNamespaceGone(admission) ? notFound({ group: '', resource: 'namespaces' }, admission.namespace) : undefined;
+}
+
+/** A pod may keep others off its node, but not off a whole zone. */
+function antiAffinityByHost(admission: Admission, object: KubeObject | undefined): Status | undefined {
+  if (admission.kind.plural !== 'pods' || admission.subresource !== '') return undefined;
+  const allowed = 'kubernetes.io/hostname';
+  const terms = objects(
+    object,
+    'spec',
+    'affinity',
+    'podAntiAffinity',
+    'requiredDuringSchedulingIgnoredDuringExecution',
+  );
+  const key = terms.map((term) => text(term, 'topologyKey')).find((each) => each !== allowed);
+  const field = 'affinity.PodAntiAffinity.RequiredDuringScheduling';
+  return key === undefined
+    ? undefined
+    : forbid(admission, `${field} has TopologyKey ${key} but only key ${allowed} is allowed`);
 }
 
 function oneDefaultPriority(admission: Admission, object: KubeObject | undefined): Status | undefined {
@@ -103,7 +130,7 @@ function checkSigner(
 ): Status | undefined {
   const signer = text(object, 'spec', 'signerName');
   if (mayUseSigner(admission.server.me, admission.user, verb, signer)) return undefined;
-  return forbid(admission, `user not permitted to ${verb} requests with signerName "${signer}"`);
+  return lacksRight(admission, `user not permitted to ${verb} requests with signerName "${signer}"`);
 }
 
 /** Writing a ClusterTrustBundle that names a signer requires the verb `attest`, unless only its owners or finalizers change. */
@@ -114,7 +141,7 @@ function checkAttestPermission(admission: Admission, object: KubeObject | undefi
   const content = ({ metadata: { labels, annotations }, spec }: KubeObject) => ({ labels, annotations, spec });
   if (old !== undefined && semanticEqual(content(object), content(old))) return undefined;
   if (mayUseSigner(server.me, user, 'attest', signer)) return undefined;
-  return forbid(admission, `user not permitted to attest for signerName "${signer}"`);
+  return lacksRight(admission, `user not permitted to attest for signerName "${signer}"`);
 }
 
 /** Refuses client certificates for the group `system:masters`, which bypasses authorization. */

@@ -13,10 +13,14 @@ import { kindOfChange } from '../request.ts';
 import { mutatingPlugins } from './admission-mutating.ts';
 import { type Admission, type AdmissionResult, isRefusal } from './admission-plugin.ts';
 import { validatingPlugins } from './admission-validating.ts';
+import { refuseLackingCheck } from './lacking-checks.ts';
 
 /** The other plugins know built-in kinds by their plural, which a custom resource may have too: `nodes.longhorn.io`. They see a Binding or an Eviction later, as the change of its pod. */
 const FOR_ALL_KINDS: ReadonlySet<string> = new Set([
+  'NamespaceAutoProvision',
   'NamespaceLifecycle',
+  'NamespaceExists',
+  'OwnerReferencesPermissionEnforcement',
   'MutatingAdmissionPolicy',
   'ValidatingAdmissionPolicy',
   'AlwaysDeny',
@@ -58,7 +62,7 @@ export function runValidatingPlugins(admission: Admission, object: KubeObject | 
     admission.request.refusedBy = { kind: 'plugin', name };
     return refused;
   }
-  return undefined;
+  return refuseLackingCheck(admission, object);
 }
 
 /** The deletion of an object that is terminating already changes nothing, so only the plugin that the real server runs before storage sees it. */

@@ -5,7 +5,13 @@
 import type { KubeObject, Status } from '../../api/types.ts';
 import { celVariables, conditionsHold, withOwnVariables } from './admission-conditions.ts';
 import { type Admission, type AdmissionResult, forbid } from './admission-plugin.ts';
-import { type Invocation, ignoresFailures, invocationsFor, type PolicyProblem } from './policy-bindings.ts';
+import {
+  type Invocation,
+  ignoresFailures,
+  invocationsFor,
+  limitOfPolicies,
+  type PolicyProblem,
+} from './policy-bindings.ts';
 import { mutate } from './policy-mutation.ts';
 import { fromVersion, inVersion, postedKind, reviewOf, withoutAssigned } from './reviewed-request.ts';
 
@@ -13,7 +19,10 @@ export function mutatingPolicies(admission: Admission, object: KubeObject): Admi
   const { request, isReinvoked } = admission;
   const problems: PolicyProblem[] = [];
   let changed = object;
-  for (const invocation of invocationsFor(admission, 'mutating', object)) {
+  const found = invocationsFor(admission, 'mutating', object);
+  const limit = limitOfPolicies(admission, found);
+  if (limit !== undefined) return { refused: limit };
+  for (const invocation of found) {
     if ('message' in invocation) {
       problems.push(invocation);
       continue;

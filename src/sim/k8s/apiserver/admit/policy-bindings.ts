@@ -7,12 +7,12 @@ import { readAs } from '../../api/custom/custom-kind.ts';
 import type { Kind } from '../../api/kind.ts';
 import { parseApiVersion } from '../../api/path.ts';
 import { matchesSelector, selectorOf } from '../../api/selector.ts';
-import type { KubeObject } from '../../api/types.ts';
+import type { KubeObject, Status } from '../../api/types.ts';
 import type { AdmissionPolicy, AdmissionPolicyBinding, MatchResources } from '../../api/validation/admission-policy.ts';
 import { shown } from '../convert/served-version.ts';
 import { servedKind } from '../resources.ts';
 import { cached, cachedIn } from '../watch/watch-cache.ts';
-import { isExempt, matchesSelectors, matchingVersion } from './admission-match.ts';
+import { conversionLimit, isExempt, matchesSelectors, matchingVersion, needsGoneNamespace } from './admission-match.ts';
 import type { Admission } from './admission-plugin.ts';
 import { namespaceOf, requestedVersion, reviewOf } from './reviewed-request.ts';
 
@@ -58,9 +58,12 @@ export function ignoresFailures({ spec }: AdmissionPolicy): boolean {
   return spec?.failurePolicy === 'Ignore';
 }
 
-/** An object can outlive its namespace, if somebody has removed the namespace's finalizer. */
-export function isNamespaceGone({ server, kind, namespace }: Admission): boolean {
-  return kind.namespaced && cached(server.me, '/registry/namespaces', namespace) === undefined;
+/** Refuses a request that one of the policies cannot be shown. */
+export function limitOfPolicies(
+  admission: Admission,
+  found: readonly (Invocation | PolicyProblem)[],
+): Status | undefined {
+  return found.flatMap((each) => ('version' in each && conversionLimit(admission, each.version)) || [])[0];
 }
 
 function invocationsOf(
@@ -70,13 +73,12 @@ function invocationsOf(
   object: KubeObject | undefined,
 ): readonly (Invocation | PolicyProblem)[] {
   const { matchConstraints, paramKind } = policy.spec ?? {};
-  const { namespaceSelector } = matchConstraints ?? {};
-  const anywhere = { ...matchConstraints, namespaceSelector: {} };
-  const needsNamespace = namespaceSelector?.matchLabels ?? namespaceSelector?.matchExpressions;
-  if (needsNamespace && isNamespaceGone(admission) && matchedBy(anywhere, admission, object) !== undefined) {
-    const message = `failed to configure policy: namespaces "${admission.namespace}" not found`;
-    return [{ policy, binding: undefined, message }];
-  }
+  const missesNamespace = (match: MatchResources = {}) =>
+    needsGoneNamespace(admission, match) &&
+    matchedBy({ ...match, namespaceSelector: {} }, admission, object) !== undefined;
+  const gone = `namespaces "${admission.namespace}" not found`;
+  if (missesNamespace(matchConstraints))
+    return [{ policy, binding: undefined, message: `failed to configure policy: ${gone}` }];
   const version = matchedBy(matchConstraints, admission, object);
   if (version === undefined) return [];
   const { apiVersion = '', kind: name = '' } = paramKind ?? {};
@@ -87,6 +89,7 @@ function invocationsOf(
     return [{ policy, binding: undefined, message }];
   }
   const narrowed = binding.spec?.matchResources;
+  if (missesNamespace(narrowed)) return [{ policy, binding, message: `failed to configure binding: ${gone}` }];
   if (narrowed !== undefined && matchedBy(narrowed, admission, object) === undefined) return [];
   const parameters = parametersOf(admission, kind, binding);
   if (typeof parameters === 'string')

@@ -2,6 +2,9 @@
  * Applies one mutation of a MutatingAdmissionPolicy to an object.
  * @source staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/mutating/patch
  */
+import { at, list } from '../../../lib/fields.ts';
+import { isRecord } from '../../../lib/is-record.ts';
+import { literalTypes } from '../../api/cel/cel-values.ts';
 import { decodeAs } from '../../api/custom/custom-kind.ts';
 import type { Kind } from '../../api/kind.ts';
 import { isFields } from '../../api/managed-fields/list-items.ts';
@@ -22,11 +25,23 @@ export function mutate(kind: Kind, object: KubeObject, mutation: Mutation, varia
   const { expression = '' } = (isJsonPatch ? mutation.jsonPatch : mutation.applyConfiguration) ?? {};
   const result = evaluated(expression, variables);
   if (!result.ok) return result.error;
+  const roots = isJsonPatch ? list(result.value).map((operation) => at(operation, 'value')) : [result.value];
+  const mismatches = roots.flatMap((root) => (isRecord(root) && literalTypes.has(root) ? wrongTypeNames(root, literalTypes.get(root) ?? '') : []));
+  if (mismatches.length > 0) return `type mismatch: ${mismatches.join('\n')}`;
   const patch = plainOf(result.value);
   const patched = isJsonPatch ? jsonPatched(object, patch) : applied(kind, object, patch);
   if (typeof patched === 'string') return patched;
   const decoded = decodeAs(kind, kind.schema, patched.value);
   return decoded.ok ? kind.defaults(decoded.value) : decoded.error;
+}
+
+/** The type of a literal inside another must be the path of its field. @source staging/src/k8s.io/apiserver/pkg/cel/mutation/dynamic/objects.go */
+function wrongTypeNames(value: unknown, expected: string): string[] {
+  if (typeof value !== 'object' || value === null) return [];
+  const name = literalTypes.get(value);
+  const inner = Object.entries(value).flatMap(([field, item]) => wrongTypeNames(item, name === undefined ? expected : `${expected}.${field}`));
+  if (name === undefined || name === expected) return inner;
+  return [`unexpected type name "${name}", expected "${expected}", which matches field name path from root Object type`, ...inner];
 }
 
 /** A `test` that fails is no error: it is how a patch says that it does not apply. */

@@ -6,6 +6,7 @@ import type { KubeObject } from '../../api/types.ts';
 import { beginCheck } from '../gates.ts';
 import { refuse } from '../request.ts';
 import type { Admission } from './admission-plugin.ts';
+import { refuseLackingCheck } from './lacking-checks.ts';
 import { validatingPolicies } from './validating-policies.ts';
 import { callWebhooks, type HookPhase, type HookTag, webhookAnswered } from './webhooks.ts';
 
@@ -18,7 +19,8 @@ export function consult(
   beginCheck(request, phase === 'mutating' ? 'mutation' : 'admission');
   const hasPolicies =
     phase === 'validating' && server.me.options.admissionPlugins.includes('ValidatingAdmissionPolicy');
-  const refused = hasPolicies ? validatingPolicies(admission, object) : undefined;
+  const refused =
+    (hasPolicies ? validatingPolicies(admission, object) : undefined) ?? refuseLackingCheck(admission, object);
   if (refused !== undefined) return refuse(request, refused);
   return callWebhooks(server, request, phase, admission, object)
     ? afterAnswers(admission)

@@ -7,12 +7,13 @@ import type { KubeObject, Status } from '../../api/types.ts';
 import type { Validation } from '../../api/validation/admission-policy.ts';
 import { warn } from '../request.ts';
 import { celVariables, conditionsHold, evaluated, type Variables, withOwnVariables } from './admission-conditions.ts';
+import { isNamespaceGone } from './admission-match.ts';
 import { type Admission, annotate, forbid } from './admission-plugin.ts';
 import {
   type Invocation,
   ignoresFailures,
   invocationsFor,
-  isNamespaceGone,
+  limitOfPolicies,
   type PolicyProblem,
 } from './policy-bindings.ts';
 import { reviewOf } from './reviewed-request.ts';
@@ -37,6 +38,8 @@ export function validatingPolicies(admission: Admission, object: KubeObject | un
   if (found.length === 0) return undefined;
   if (isNamespaceGone(admission) && found.some((each) => !('message' in each)))
     return notFound({ group: '', resource: 'namespaces' }, admission.namespace);
+  const limit = limitOfPolicies(admission, found);
+  if (limit !== undefined) return limit;
   const annotations: Annotations = new Map();
   const [denial] = found.flatMap((each) => ('message' in each ? each : run(admission, each, object, annotations)));
   for (const [key, values] of annotations) annotate(admission, key, [...values].join(', '));

@@ -12,7 +12,7 @@ import { decodeAs } from '../../api/custom/custom-kind.ts';
 import { deepEqual } from '../../api/equal.ts';
 import type { Kind } from '../../api/kind.ts';
 import { applyJsonPatch } from '../../api/patch/patch.ts';
-import { internalError } from '../../api/status.ts';
+import { internalError, notFound } from '../../api/status.ts';
 import type { KubeObject, Status } from '../../api/types.ts';
 import type { Webhook, WebhookConfiguration } from '../../api/validation/webhook-validation.ts';
 import { klog } from '../../client/klog.ts';
@@ -21,7 +21,7 @@ import type { ApiRequest, Server } from '../memory.ts';
 import { newUid, warn } from '../request.ts';
 import { cachedIn } from '../watch/watch-cache.ts';
 import { celVariables, conditionsHold } from './admission-conditions.ts';
-import { isExempt, matchesSelectors, matchingVersion } from './admission-match.ts';
+import { conversionLimit, isExempt, matchesSelectors, matchingVersion, needsGoneNamespace } from './admission-match.ts';
 import { type Admission, forbid } from './admission-plugin.ts';
 import { type AdmissionResponse, admissionReview, readReview } from './admission-review.ts';
 import { fromVersion, inVersion, postedKind, reviewOf, withAssigned, withoutAssigned } from './reviewed-request.ts';
@@ -201,7 +201,15 @@ function relevantHooks(
     for (const hook of configuration.webhooks ?? []) {
       const version = matchingVersion(admission, hook.rules, hook.matchPolicy);
       const review = version && reviewOf(admission, version, seenIn(phase, admission, object));
-      if (review === undefined || !matchesSelectors(admission, hook, review)) continue;
+      if (review === undefined) continue;
+      if (
+        needsGoneNamespace(admission, hook) &&
+        matchesSelectors(admission, { ...hook, namespaceSelector: {} }, review)
+      )
+        return notFound({ group: '', resource: 'namespaces' }, admission.namespace);
+      if (!matchesSelectors(admission, hook, review)) continue;
+      const limit = conversionLimit(admission, review.version);
+      if (limit !== undefined) return limit;
       const isMeant = conditionsHold(hook.matchConditions, () => celVariables(admission, review));
       if (isMeant === true) hooks.push(hook);
       else if (isMeant !== false && hook.failurePolicy !== 'Ignore') return forbid(admission, isMeant);

@@ -16,7 +16,7 @@ import { STATUS } from '../admit/webhook-answer.ts';
 import type { ApiRequest, Server, User } from '../memory.ts';
 import type { KubeletTag } from '../proxy/kubelet-proxy.ts';
 import { answer, refuse } from '../request.ts';
-import { servedKinds } from '../resources.ts';
+import { lackingVersions, servedKinds } from '../resources.ts';
 import { remoteService } from './api-services.ts';
 import { clusterAddress, endpointAddress, type ServiceRef } from './service-address.ts';
 
@@ -31,6 +31,8 @@ export const ACCEPT = {
 export function answerUnserved(server: Server, request: ApiRequest, group: string, version: string): undefined {
   const service = remoteService(server.me, group, version);
   if (service !== undefined) forwardToService(server, request, service);
+  else if (lackingVersions(server.me.options).includes(`${group}/${version}`))
+    refuse(request, notSimulated(`the API ${group}/${version}`));
   else if (version !== '' && servedKinds(server.me).some((kind) => kind.group === group))
     refuse(request, resourceNotFound());
   else answer(request, 404, '404 page not found\n');

@@ -16,6 +16,8 @@ export interface AnonymousAccess {
 
 export interface AuthenticationConfiguration {
   readonly anonymous: AnonymousAccess | undefined;
+  /** Of the tokens that the field `jwt` would accept. */
+  readonly issuers: readonly string[];
   readonly unsimulated: readonly string[];
 }
 
@@ -51,12 +53,13 @@ export function readAuthenticationConfiguration(
   const file = decodeConfiguration(content, 'AuthenticationConfiguration', AUTHENTICATION_FIELDS);
   if (typeof file === 'string') return `${failed}: ${file}`;
   const unsimulated = file.unsimulated.map((name) => `${name} in --authentication-config`);
-  if (!has(file.fields, 'anonymous')) return { anonymous: undefined, unsimulated };
+  const issuers = objects(file.fields, 'jwt').map((jwt) => text(jwt, 'issuer', 'url'));
+  if (!has(file.fields, 'anonymous')) return { anonymous: undefined, issuers, unsimulated };
   if (isFlagSet)
     return 'anonymous: Forbidden: --anonymous-auth flag cannot be set when anonymous field is configured in authentication configuration file';
   const enabled = at(file.fields, 'anonymous', 'enabled') === true;
   const paths = objects(file.fields, 'anonymous', 'conditions').map((condition) => text(condition, 'path'));
-  if (enabled || paths.length === 0) return { anonymous: { enabled, paths }, unsimulated };
+  if (enabled || paths.length === 0) return { anonymous: { enabled, paths }, issuers, unsimulated };
   const conditions = paths.map((open) => ({ Path: open }));
   const error = invalid(
     'anonymous.conditions',

@@ -6,7 +6,7 @@
 import { encodeBase64 } from '../../../lib/base64.ts';
 import { certificateFingerprint, parseCertificates, verify } from '../../../lib/certificates/certificate.ts';
 import { dropStale } from '../../../lib/memo.ts';
-import { parseTime } from '../../../lib/time/time.ts';
+import { formatTime, parseTime } from '../../../lib/time/time.ts';
 import {
   incompleteSecretToken,
   isSavedToken,
@@ -19,13 +19,15 @@ import {
 import type { KubeObject, Secret } from '../../api/types.ts';
 import { klog } from '../../client/klog.ts';
 import type { ApiServer, Server, User } from '../memory.ts';
+import { requestLater } from '../own-request.ts';
 import { cached } from '../watch/watch-cache.ts';
 import { isAnonymousAllowed } from './anonymous-access.ts';
 import { userOfBootstrapToken } from './bootstrap-token.ts';
 
 export type AuthenticationResult =
   | { readonly ok: true; readonly user: User; readonly audiences?: readonly string[] }
-  | { readonly ok: false; readonly errors: readonly string[] };
+  /** `lacking`: the authenticator that would decide, which is not simulated. */
+  | { readonly ok: false; readonly errors: readonly string[]; readonly lacking?: string };
 
 export const ANONYMOUS: User = Object.freeze({
   name: 'system:anonymous',
@@ -46,6 +48,7 @@ export function authenticate(
   if (certificate !== undefined && me.credentials.clientCa !== '') {
     const error = verify(certificate, { roots: me.credentials.clientCa, nowMs: io.wallMs(), usage: 'client auth' });
     if (error === undefined) return { ok: true, user: userOfCertificate(certificate) };
+    if (isFrontProxy(server, certificate)) return { ok: false, errors, lacking: 'authentication by the headers of a front proxy' };
     const serial = parseCertificates(certificate)[0]?.serial ?? '';
     errors.push(`verifying certificate SN=${BigInt(`0x${serial || '0'}`)}, SKID=, AKID= failed: ${error}`);
   }
@@ -54,10 +57,17 @@ export function authenticate(
     if (known.ok) return { ok: true, user: known.user };
     const joining = userOfBootstrapToken(server, token);
     if (joining !== undefined) return { ok: true, user: joining };
+    if (known.lacking !== undefined) return known;
     errors.push(...known.errors);
   }
   if (errors.length === 0 && isAnonymousAllowed(me, path)) return { ok: true, user: ANONYMOUS };
   return { ok: false, errors };
+}
+
+function isFrontProxy({ me, io }: Server, certificate: string): boolean {
+  const { caFile } = me.options.requestHeader;
+  const roots = caFile === '' ? undefined : io.readFile(caFile);
+  return roots !== undefined && verify(certificate, { roots, nowMs: io.wallMs(), usage: 'client auth' }) === undefined;
 }
 
 /** Logs why a request was answered 401. */
@@ -105,8 +115,10 @@ export function readToken(
     dropStale(me.tokens, (known) => known === null || known.iat * 1_000 < io.wallMs() - 3_600_000);
     me.tokens.set(text, claims);
   }
-  if (claims === null || !isOwnIssuer(me.options, claims))
-    return { ok: false, errors: ['invalid bearer token', ...signatureErrors(me, text)] };
+  if (claims === null || !isOwnIssuer(me.options, claims)) {
+    const lacking = lackingAuthenticator(me.options, text);
+    return { ok: false, errors: ['invalid bearer token', ...signatureErrors(me, text)], ...(lacking && { lacking }) };
+  }
   // A token without an audience is for the API server.
   const own = claims.aud.length > 0 ? claims.aud : me.options.apiAudiences;
   const error =
@@ -114,7 +126,27 @@ export function readToken(
       ? (incompleteSecretToken(claims) ?? wrongSecretToken(me, claims, text))
       : (wrongAudiences(own, audiences) ?? wrongClaims(me, claims, io.wallMs()));
   if (error !== undefined) return { ok: false, errors: ['invalid bearer token', error] };
+  if (claims.iss === SECRET_ISSUER && me.options.serviceAccountLookup) noteUse({ me, io }, claims);
   return { ok: true, user: userOfClaims(claims), ...(claims.iss !== SECRET_ISSUER && { audiences: own }) };
+}
+
+/** A token that names this server as its issuer is nobody else's to accept. */
+function lackingAuthenticator(options: ApiServer['options'], text: string): string | undefined {
+  const claims = parseToken(text)?.claims;
+  if (claims !== undefined && isOwnIssuer(options, claims)) return undefined;
+  if (claims !== undefined && options.oidcIssuers.includes(claims.iss)) return 'authentication with OIDC tokens';
+  return options.hasTokenWebhook ? 'the webhook that authenticates this token' : undefined;
+}
+
+const LAST_USED = 'kubernetes.io/legacy-token-last-used';
+
+/** Labels the Secret of a token with the day of its last use. @source pkg/serviceaccount/legacy.go */
+function noteUse({ me, io }: Server, { 'kubernetes.io': { namespace, secret } }: TokenClaims): undefined {
+  const today = formatTime(io.wallMs()).slice(0, 10);
+  if (cached(me, '/registry/secrets', `${namespace}/${secret?.name}`)?.metadata.labels?.[LAST_USED] === today) return;
+  const path = `/api/v1/namespaces/${namespace}/secrets/${secret?.name}`;
+  const body = { metadata: { labels: { [LAST_USED]: today } } };
+  requestLater({ me, io }, { method: 'PATCH', path, contentType: 'application/merge-patch+json', body });
 }
 
 function isOwnIssuer({ serviceAccountIssuers }: ApiServer['options'], { iss }: TokenClaims): boolean {

@@ -10,7 +10,7 @@ import type { WantedUser } from '../../api/http.ts';
 import { isDnsSubdomain } from '../../api/names.ts';
 import { badRequest } from '../../api/status.ts';
 import type { Status } from '../../api/types.ts';
-import { authorize, forbiddenStatus } from '../authorize/authorization.ts';
+import { authorize, forbiddenStatus, refusalOf } from '../authorize/authorization.ts';
 import type { ApiServer, Attributes, User } from '../memory.ts';
 
 type Mode = 'associated-node' | 'arbitrary-node' | 'serviceaccount' | 'user-info' | 'legacy';
@@ -79,8 +79,8 @@ function applies(mode: Mode, wanted: WantedUser, requester: User): boolean {
 function problemWith(me: ApiServer, mode: Mode, wanted: WantedUser, attributes: Attributes): Status | undefined {
   const isLegacy = mode === 'legacy';
   const check = (asked: Attributes): Status | undefined => {
-    const { allowed, reason } = authorize(me, asked);
-    return allowed ? undefined : forbiddenStatus(asked, reason);
+    const decision = authorize(me, asked);
+    return decision.allowed ? undefined : refusalOf(asked, decision);
   };
   /** Checks each item; where there are many, permission for all (`*`) suffices. */
   const checkEach = (asked: readonly Attributes[], all: Attributes): Status | undefined => {

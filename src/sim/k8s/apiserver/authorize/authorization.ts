@@ -7,20 +7,27 @@ import { forbidden } from '../../api/status.ts';
 import type { Status } from '../../api/types.ts';
 import type { ApiServer, Attributes } from '../memory.ts';
 import { authorizeAbac } from './abac.ts';
+import { isAsked, isComponent, unknownDecision } from './authorization-webhook.ts';
 import { authorizeNode } from './node-authorizer.ts';
 import { authorizeRbac, type Decision } from './rbac.ts';
 
 const ALLOWED: Decision = { allowed: true, reason: '' };
+const UNKNOWN: Decision = { allowed: false, reason: '', isUnknown: true };
 
 export function authorize(me: ApiServer, attributes: Attributes): Decision {
   if (attributes.user.groups.includes('system:masters')) return ALLOWED;
   const reasons: string[] = [];
-  for (const mode of me.options.authorizationModes) {
+  let isUnknown = false;
+  for (const [index, mode] of me.options.authorizationModes.entries()) {
+    if (mode === 'Webhook' && isAsked(me.authorizerConditions?.[index], attributes)) {
+      isUnknown = true;
+      if (!isComponent(attributes.user)) break;
+    }
     const decision = byMode(me, mode, attributes);
     if (decision.allowed) return decision;
     if (decision.reason !== '') reasons.push(`${mode.toLowerCase()}: ${decision.reason}`);
   }
-  return { allowed: false, reason: reasons.join('\n') };
+  return isUnknown ? UNKNOWN : { allowed: false, reason: reasons.join('\n') };
 }
 
 function byMode(me: ApiServer, mode: string, attributes: Attributes): Decision {
@@ -38,6 +45,11 @@ function byMode(me: ApiServer, mode: string, attributes: Attributes): Decision {
     default:
       return { allowed: false, reason: '' };
   }
+}
+
+/** The answer to a request that is not allowed. */
+export function refusalOf(attributes: Attributes, { reason, isUnknown }: Decision): Status {
+  return isUnknown ? unknownDecision() : forbiddenStatus(attributes, reason);
 }
 
 /** 403: `pods is forbidden: User "jane" cannot list resource "pods" in API group "" in the namespace "default"`. */

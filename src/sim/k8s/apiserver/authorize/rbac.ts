@@ -11,6 +11,8 @@ import { CLUSTER_ROLE_BINDINGS, CLUSTER_ROLES, ROLE_BINDINGS, ROLES } from './rb
 export interface Decision {
   readonly allowed: boolean;
   readonly reason: string;
+  /** A webhook would decide, which is not simulated. */
+  readonly isUnknown?: true;
 }
 
 const NO_OPINION: Decision = { allowed: false, reason: '' };

@@ -4,9 +4,10 @@
  */
 
 import { formatTime } from '../../../lib/time/time.ts';
+import { aggregateText } from '../../api/field-error.ts';
 import type { Kind } from '../../api/kind.ts';
 import { LEDGER, managedFieldsOf } from '../../api/managed-fields/ledger.ts';
-import { badRequest, invalidObject } from '../../api/status.ts';
+import { badRequest, invalidObject, isFailure, notSimulated } from '../../api/status.ts';
 import type { PolicyRule } from '../../api/types.ts';
 import { validateAccessReview } from '../../api/validation/review-validation.ts';
 import { readToken } from '../authenticate/authentication.ts';
@@ -15,6 +16,7 @@ import { answer, refuse } from '../request.ts';
 import { ledgerAfterWrite } from '../write/managed-fields.ts';
 import { clientMetadata, decodeBody, decodeInNamespace } from '../write/proposal.ts';
 import { authorize } from './authorization.ts';
+import { unknownDecision } from './authorization-webhook.ts';
 import { nodeIdentity } from './node-authorizer.ts';
 import { rulesFor } from './rbac.ts';
 import { reviewedFields } from './review-selectors.ts';
@@ -82,18 +84,21 @@ export function answerReview(server: Server, request: ApiRequest, kind: Kind): u
       const subject: User = { name: spec.user ?? '', uid: spec.uid ?? '', groups: spec.groups ?? [], extra: {} };
       const errors = validateAccessReview(decoded.object, namespace);
       if (errors.length > 0) return refuse(request, invalidObject({ group: kind.group, kind: '' }, '', errors));
-      return review(spec, decision(server, kind.kind.startsWith('Self') ? user : subject, spec));
+      const status = decision(server, kind.kind.startsWith('Self') ? user : subject, spec);
+      return isFailure(status) ? refuse(request, status) : review(spec, status);
     }
     case 'SelfSubjectRulesReview':
       if ((spec.namespace ?? '') === '') return refuse(request, badRequest('no namespace on request'));
       return review(
         {},
-        { ...rulesStatus(rulesFor(server.me, user, spec.namespace ?? '')), ...nodeRulesStatus(server, user) },
+        { ...rulesStatus(rulesFor(server.me, user, spec.namespace ?? '')), ...incompleteRules(server, user) },
       );
-    default:
+    default: {
       if ((spec.token ?? '') === '')
         return refuse(request, badRequest('token is required for TokenReview in authentication'));
-      return review(spec, tokenStatus(server, spec));
+      const status = tokenStatus(server, spec);
+      return isFailure(status) ? refuse(request, status) : review(spec, status);
+    }
   }
 }
 
@@ -113,6 +118,7 @@ function decision(server: Server, user: User, spec: AccessSpec) {
     fields,
   };
   const decided = authorize(server.me, attributes);
+  if (decided.isUnknown) return unknownDecision();
   return {
     allowed: decided.allowed,
     ...(decided.reason !== '' && { reason: decided.reason }),
@@ -135,9 +141,11 @@ function rulesStatus(rules: readonly PolicyRule[]) {
   return { resourceRules, nonResourceRules, incomplete: false };
 }
 
-function nodeRulesStatus({ me }: Server, user: User) {
-  if (nodeIdentity(user) === undefined || !me.options.authorizationModes.includes('Node')) return {};
-  return { incomplete: true, evaluationError: 'node authorizer does not support user rule resolution' };
+function incompleteRules({ me }: Server, user: User) {
+  const errors = me.options.authorizationModes
+    .filter((mode) => mode === 'Webhook' || (mode === 'Node' && nodeIdentity(user) !== undefined))
+    .map((mode) => `${mode.toLowerCase()} authorizer does not support user rule resolution`);
+  return errors.length === 0 ? {} : { incomplete: true, evaluationError: aggregateText(errors) };
 }
 
 function tokenStatus(server: Server, spec: AccessSpec) {
@@ -145,6 +153,7 @@ function tokenStatus(server: Server, spec: AccessSpec) {
     spec.audiences !== undefined && spec.audiences !== null && spec.audiences.length > 0 ? spec.audiences : undefined;
   const read = readToken(server, spec.token ?? '', audiences);
   if (!read.ok) {
+    if (read.lacking !== undefined) return notSimulated(read.lacking);
     return { user: {}, error: read.errors.length > 1 ? `[${read.errors.join(', ')}]` : read.errors[0] };
   }
   const { name, uid, groups, extra } = read.user;

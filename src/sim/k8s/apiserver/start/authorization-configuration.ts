@@ -24,11 +24,15 @@ export const AUTHORIZATION_FIELDS: Support = {
   goTypes: { authorizers: '[]VERSION.AuthorizerConfiguration' },
 };
 
-/** @returns the types of the authorizers, or an error message */
-export function readAuthorizationConfiguration(
-  path: string,
-  content: string | undefined,
-): { readonly modes: readonly string[]; readonly unsimulated: readonly string[] } | string {
+interface Authorizers {
+  readonly modes: readonly string[];
+  /** The CEL expressions of each authorizer. Only a webhook has any. */
+  readonly matchConditions: readonly (readonly string[])[];
+  readonly unsimulated: readonly string[];
+}
+
+/** @returns an error message if the file cannot be used */
+export function readAuthorizationConfiguration(path: string, content: string | undefined): Authorizers | string {
   if (content === undefined) return `open ${path}: no such file or directory`;
   const file =
     content === ''
@@ -43,6 +47,9 @@ export function readAuthorizationConfiguration(
   if (errors.length > 0) return aggregateText(errors);
   return {
     modes: authorizers.map((authorizer) => text(authorizer, 'type')),
+    matchConditions: authorizers.map((authorizer) =>
+      objects(authorizer, 'webhook', 'matchConditions').map((condition) => text(condition, 'expression')),
+    ),
     unsimulated: file.unsimulated.map((name) => `${name} in --authorization-config`),
   };
 }

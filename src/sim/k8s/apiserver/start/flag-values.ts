@@ -11,6 +11,20 @@ export const VERSION_SWITCHES: Readonly<Record<string, RegExp>> = {
   'api/alpha': /^v\d+alpha\d+$/,
 };
 
+/** Alpha and beta versions with resources that only a real server has. @source pkg/controlplane/instance.go */
+export const LACKING_VERSIONS: readonly string[] = [
+  'certificates.k8s.io/v1beta1',
+  'coordination.k8s.io/v1alpha2',
+  'coordination.k8s.io/v1beta1',
+  'internal.apiserver.k8s.io/v1alpha1',
+  'lifecycle.k8s.io/v1alpha1',
+  'resource.k8s.io/v1alpha3',
+  'resource.k8s.io/v1beta1',
+  'scheduling.k8s.io/v1alpha3',
+  'scheduling.k8s.io/v1beta1',
+  'storagemigration.k8s.io/v1beta1',
+];
+
 /** The core group's `v1` and `api/v1` become `/v1`. */
 export function runtimeConfigOf(text: string): ReadonlyMap<string, string> {
   const pairs = text.split(',').map((pair) => pair.split('=').map((part) => part.trim()));

@@ -32,7 +32,12 @@ export interface ServerOptions {
   readonly tlsCertFile: string;
   readonly tlsKeyFile: string;
   readonly clientCaFile: string;
+  /** Never with --authorization-mode=AlwaysAllow, which would let everybody do everything. */
   readonly anonymousAuth: boolean;
+  readonly hasAnonymousFlag: boolean;
+  /** From --oidc-issuer-url or, once it has been read, from --authentication-config. */
+  readonly oidcIssuers: readonly string[];
+  readonly hasTokenWebhook: boolean;
   readonly authenticationConfigFile: string;
   readonly bootstrapTokens: boolean;
   readonly tokenFile: string;
@@ -106,8 +111,6 @@ export type OptionsResult =
   | {
       readonly ok: true;
       readonly options: ServerOptions;
-      /** Names of the flags that were given. */
-      readonly set: ReadonlySet<string>;
       readonly unsimulated: readonly string[];
       /** About deprecated flags. */
       readonly warnings: readonly string[];
@@ -126,7 +129,7 @@ export function parseOptions(args: readonly string[], hostIp: string, version: s
   const error = validateFlags(flags, hostIp);
   if (error !== undefined) return { ok: false, kind: 'validation', error };
   const unsimulated = [...unsimulatedFlags(APISERVER_FLAGS, flags), ...gates];
-  return { ok: true, options: Object.freeze(optionsOf(flags, hostIp)), set: flags.set, warnings, unsimulated };
+  return { ok: true, options: Object.freeze(optionsOf(flags, hostIp)), warnings, unsimulated };
 }
 
 /** Placeholder until the flags have been parsed. */
@@ -137,6 +140,8 @@ function optionsOf(flags: ParsedFlags, hostIp: string): ServerOptions {
   const signsItself = flagText(flags, 'tls-cert-file') + flagText(flags, 'tls-private-key-file') === '';
   const issuers = flagList(flags, 'service-account-issuer');
   const audiences = flagList(flags, 'api-audiences');
+  const modes = (flagText(flags, 'authorization-mode') || 'AlwaysAllow').split(',');
+  const allowsAll = modes.includes('AlwaysAllow') && flagText(flags, 'authorization-config') === '';
   const nodePorts = parsePortRange(flagText(flags, 'service-node-port-range'));
   return {
     advertiseAddress: advertise === '' ? hostIp : advertise,
@@ -151,7 +156,10 @@ function optionsOf(flags: ParsedFlags, hostIp: string): ServerOptions {
     tlsCertFile: signsItself ? `${flagText(flags, 'cert-dir')}/apiserver.crt` : flagText(flags, 'tls-cert-file'),
     tlsKeyFile: signsItself ? `${flagText(flags, 'cert-dir')}/apiserver.key` : flagText(flags, 'tls-private-key-file'),
     clientCaFile: flagText(flags, 'client-ca-file'),
-    anonymousAuth: flagBool(flags, 'anonymous-auth'),
+    anonymousAuth: flagBool(flags, 'anonymous-auth') && !allowsAll,
+    hasAnonymousFlag: flags.set.has('anonymous-auth'),
+    oidcIssuers: flagList(flags, 'oidc-issuer-url'),
+    hasTokenWebhook: flagText(flags, 'authentication-token-webhook-config-file') !== '',
     authenticationConfigFile: flagText(flags, 'authentication-config'),
     bootstrapTokens: flagBool(flags, 'enable-bootstrap-token-auth'),
     serviceAccountKeyFiles: flagList(flags, 'service-account-key-file'),
@@ -160,7 +168,7 @@ function optionsOf(flags: ParsedFlags, hostIp: string): ServerOptions {
     apiAudiences: audiences.length > 0 ? audiences : issuers,
     extendTokenExpiration: flagBool(flags, 'service-account-extend-token-expiration'),
     serviceAccountLookup: flagBool(flags, 'service-account-lookup'),
-    authorizationModes: (flagText(flags, 'authorization-mode') || 'AlwaysAllow').split(','),
+    authorizationModes: modes,
     authorizationConfigFile: flagText(flags, 'authorization-config'),
     abacPolicyFile: flagText(flags, 'authorization-policy-file'),
     tokenFile: flagText(flags, 'token-auth-file'),

@@ -13,13 +13,11 @@ import { DEFAULT_ON } from '../admit/admission-plugins.ts';
 import { VALIDATING_POLICIES } from '../admit/policy-type-checks.ts';
 import { API_SERVICES } from '../aggregate/api-services.ts';
 import { openAudit } from '../audit/audit-log.ts';
-import { readAuthenticationConfiguration } from '../authenticate/anonymous-access.ts';
-import { readTokenFile } from '../authenticate/token-file.ts';
-import { readAbacPolicies } from '../authorize/abac.ts';
 import type { EtcdReply } from '../events.ts';
 import { FLOW_SCHEMAS, PRIORITY_LEVELS } from '../fairness/flow-control.ts';
+import { scheduleFlowRepair } from '../fairness/flow-defaults.ts';
 import type { CacheEvent, ResourceCache, Server } from '../memory.ts';
-import { DEFINITIONS } from '../resources.ts';
+import { DEFINITIONS, lackingVersions } from '../resources.ts';
 import { resumeWaitingRequests } from '../serving.ts';
 import { NO_KMS, readEncryptionConfiguration } from '../store/encryption-configuration.ts';
 import {
@@ -33,14 +31,8 @@ import { logUnreadable } from '../store/unreadable.ts';
 import { applyEvent, loadCache } from '../watch/watch-cache.ts';
 import { closeWatch, expireWatches, fanOut } from '../watch/watchers.ts';
 import { concernsRanges } from '../write/service-ranges.ts';
-import { readAuthorizationConfiguration } from './authorization-configuration.ts';
-import {
-  authorityProblem,
-  ensureServingCertificate,
-  kubeletFileProblem,
-  readCredentials,
-  readEtcdTls,
-} from './credentials.ts';
+import { configureAuthentication, configureAuthorization } from './access-settings.ts';
+import { ensureServingCertificate, kubeletFileProblem, readCredentials, readEtcdTls } from './credentials.ts';
 import { parseOptions } from './options.ts';
 
 const PROGRAM = 'kube-apiserver';
@@ -70,13 +62,17 @@ export function configure(server: Server): boolean {
   const plugins = parsed.options.admissionPlugins.filter(
     (name) => !DEFAULT_ON.includes(name) && !isPluginSimulated(name),
   );
-  reportUnsimulated(io, PROGRAM, [...parsed.unsimulated, ...plugins.map((name) => `admission plugin ${name}`)]);
+  reportUnsimulated(io, PROGRAM, [
+    ...parsed.unsimulated,
+    ...plugins.map((name) => `admission plugin ${name}`),
+    ...lackingVersions(parsed.options).map((name) => `the API ${name}`),
+  ]);
   ensureServingCertificate(io, parsed.options);
   const credentials = readCredentials(server, parsed.options);
   if (typeof credentials === 'string') return commandFailed(io, credentials);
   const problem =
     configureEncryption(server) ??
-    configureAuthentication(server, parsed.set.has('anonymous-auth')) ??
+    configureAuthentication(server) ??
     configureAuthorization(server) ??
     configureAudit(server);
   if (problem !== undefined) return commandFailed(io, problem);
@@ -94,40 +90,6 @@ export function configure(server: Server): boolean {
 }
 
 /** @returns an error message if the file cannot be used */
-function configureAuthentication({ me, io }: Server, isFlagSet: boolean): string | undefined {
-  const { tokenFile, authenticationConfigFile: path, requestHeader } = me.options;
-  const wrong = authorityProblem(io, requestHeader.caFile, 'request-header');
-  if (wrong !== undefined) return wrong;
-  if (tokenFile !== '') {
-    const users = readTokenFile(tokenFile, io.readFile(tokenFile));
-    if (typeof users === 'string') return users;
-    me.staticTokens = users;
-  }
-  if (path === '') return undefined;
-  const read = readAuthenticationConfiguration(path, io.readFile(path), isFlagSet);
-  if (typeof read === 'string') return read;
-  if (read.anonymous !== undefined) me.anonymousAccess = read.anonymous;
-  reportUnsimulated(io, PROGRAM, read.unsimulated);
-  return undefined;
-}
-
-/** @returns an error message if a file cannot be used */
-function configureAuthorization({ me, io }: Server): string | undefined {
-  const { authorizationConfigFile: path, abacPolicyFile } = me.options;
-  if (path !== '') {
-    const read = readAuthorizationConfiguration(path, io.readFile(path));
-    if (typeof read === 'string') return read;
-    me.options = Object.freeze({ ...me.options, authorizationModes: read.modes });
-    reportUnsimulated(io, PROGRAM, read.unsimulated);
-  }
-  if (!me.options.authorizationModes.includes('ABAC')) return undefined;
-  const policies = readAbacPolicies(abacPolicyFile, io.readFile(abacPolicyFile));
-  if (typeof policies === 'string') return `invalid authorization config: ${policies}`;
-  me.abacPolicies = policies;
-  return undefined;
-}
-
-/** @returns an error message if the file cannot be used */
 function configureAudit(server: Server): string | undefined {
   const audit = openAudit(server, server.me.options);
   if (typeof audit === 'string') return audit;
@@ -139,9 +101,10 @@ function configureAudit(server: Server): string | undefined {
 function configureAdmission({ me, io }: Server): boolean {
   const path = me.options.admissionConfigFile;
   if (path === '') return true;
-  const read = readAdmissionConfiguration(path, (file) => io.readFile(file));
+  const read = readAdmissionConfiguration(path, io);
   if (!read.ok) return read.isFatal ? crash(io, 'config.go:145', read.error) : commandFailed(io, read.error);
   me.podSecurity = read.podSecurity;
+  me.lackingChecks = read.lackingChecks;
   const others = read.others.map((plugin) => `the configuration of admission plugin ${plugin}`);
   reportUnsimulated(io, PROGRAM, others);
   return true;
@@ -305,6 +268,7 @@ export function applyWatchResponse(server: Server, response: WatchResponse): und
   if (changed(FLOW_SCHEMAS) || changed(PRIORITY_LEVELS)) {
     me.flow.schemas = undefined;
     io.raise({ type: 'FLOW_SCHEMAS' });
+    scheduleFlowRepair(server);
   }
   if (changed(DEFINITIONS)) io.raise({ type: 'DEFINITIONS' });
   if (changed(VALIDATING_POLICIES)) io.raise({ type: 'POLICIES' });

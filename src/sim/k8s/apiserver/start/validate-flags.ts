@@ -9,7 +9,7 @@ import { goUrlProblem } from '../../../lib/go-url.ts';
 import { aggregateText } from '../../api/field-error.ts';
 import { allKinds } from '../../api/kinds.ts';
 import { ALL_PLUGINS } from '../admit/admission-plugins.ts';
-import { AUTHORIZERS, parsePortRange, runtimeConfigOf, VERSION_SWITCHES } from './flag-values.ts';
+import { AUTHORIZERS, LACKING_VERSIONS, parsePortRange, runtimeConfigOf, VERSION_SWITCHES } from './flag-values.ts';
 
 /** pflag's error for an address or a port range. */
 export function malformedFlag(flags: ParsedFlags): string | undefined {
@@ -156,6 +156,7 @@ function runtimeConfigErrors(flags: ParsedFlags): string[] {
   const unknown = names
     .map((name) => name.split('/', 2))
     .filter(([group]) => !allKinds.some((kind) => kind.group === group))
+    .filter(([group]) => !LACKING_VERSIONS.some((name) => name.startsWith(`${group}/`)))
     .map((parts) => parts.join('/'));
   return unknown.length > 0 ? [`unknown api groups ${[...new Set(unknown)].sort().join(',')}`] : [];
 }

@@ -6,7 +6,7 @@ import { formatTime } from '../../../lib/time/time.ts';
 import { type FieldError, fieldErrorText } from '../../api/field-error.ts';
 import type { Kind } from '../../api/kind.ts';
 import { withTaintTime } from '../../api/kinds/cluster/devicetaintrules.ts';
-import { invalidObject } from '../../api/status.ts';
+import { invalidObject, notSimulated } from '../../api/status.ts';
 import type { KubeObject, Status } from '../../api/types.ts';
 import { validateAdminAccess } from '../../api/validation/devices/admin-access.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
@@ -39,6 +39,9 @@ export function prepare(server: Server, request: ApiRequest, kind: Kind, change:
     if (!me.options.allowPrivileged && subresource !== 'status')
       errors = [...errors, ...privilegedContainers(kind, prepared.object, old)];
     if (errors.length === 0) return prepared;
+    // An object whose only fault is a limit of the simulator may be valid.
+    const [limit, ...others] = errors.map(({ body }) => /: not simulated: ([^"]*)$/.exec(body)?.[1]);
+    if (limit !== undefined && !others.includes(undefined)) return { object, refused: notSimulated(limit) };
     if (kind.custom === undefined && !EXTENSION_GROUPS.includes(kind.group)) errors = withoutRepeats(errors);
     return { object, refused: invalidObject(kind, (old ?? prepared.object).metadata.name, errors) };
   };

@@ -13,7 +13,8 @@ import { admissionOf, runMutatingPlugins, runValidatingPlugins } from '../admit/
 import { forbid, isRefusal, type Refusal } from '../admit/admission-plugin.ts';
 import { chargeQuotas } from '../admit/resource-quota.ts';
 import { callWebhooks } from '../admit/webhooks.ts';
-import { authorize, forbiddenStatus } from '../authorize/authorization.ts';
+import { authorize, refusalOf } from '../authorize/authorization.ts';
+import { unlessWebhookDecides } from '../authorize/authorization-webhook.ts';
 import { refuseEscalation } from '../authorize/rbac-escalation.ts';
 import { answerReview, isReview } from '../authorize/reviews.ts';
 import { convertTo } from '../convert/conversion.ts';
@@ -185,7 +186,7 @@ function refusalBeforeStrategy(server: Server, request: ApiRequest, kind: Kind, 
   if (escalated !== undefined) {
     request.gate = 'authorization';
     request.refusedBy = { kind: 'escalation', name: 'RBAC' };
-    return escalated;
+    return unlessWebhookDecides(server.me, escalated);
   }
   if (operation !== 'UPDATE' || wrongVersion === undefined) return undefined;
   // The storage compares the versions before anything is validated.
@@ -198,8 +199,8 @@ function refusalBeforeStrategy(server: Server, request: ApiRequest, kind: Kind, 
 function refuseCreateByUpdate({ me }: Server, { attributes }: ApiRequest): Status | undefined {
   if (attributes.verb === 'create') return undefined;
   const creation = { ...attributes, verb: 'create' };
-  const { allowed, reason } = authorize(me, creation);
-  return allowed ? undefined : forbiddenStatus(creation, reason);
+  const decision = authorize(me, creation);
+  return decision.allowed ? undefined : refusalOf(creation, decision);
 }
 
 /** Left out of the trace: too frequent and of no interest. */

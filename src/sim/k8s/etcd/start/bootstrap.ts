@@ -4,6 +4,7 @@
  */
 
 import type { Io } from '../../../kernel/io.ts';
+import { parseIp } from '../../../lib/address.ts';
 import { installedVersion } from '../../../lib/linux/packages.ts';
 import type { EtcdId } from '../../api/protocols/etcd.ts';
 import type { EtcdMember } from '../../api/protocols/etcd-maintenance.ts';
@@ -184,9 +185,22 @@ export function clusterAnswered(me: EtcdMemory, io: Io, view: ClusterView | unde
 }
 
 function startNewCluster(me: EtcdMemory, io: Io, config: EtcdConfig): void {
+  startFirstTime(me, io, config, [], (disk) => writeNewCluster(disk, config));
+}
+
+/** etcd opens its ports before it writes anything, so a first start that fails there leaves the directory empty. */
+function startFirstTime(
+  me: EtcdMemory,
+  io: Io,
+  config: EtcdConfig,
+  remotes: readonly EtcdMember[],
+  initialize: (disk: EtcdDisk) => void,
+): void {
   const disk = io.disk(config.dataDir, createEtcdDisk);
-  writeNewCluster(disk, config);
-  startServer(me, io, config, disk, []);
+  const wasEmpty = !hasData(disk) && disk.firstMembers === undefined;
+  initialize(disk);
+  startServer(me, io, config, disk, remotes);
+  if (wasEmpty && me.server === undefined) Object.assign(disk, createEtcdDisk());
 }
 
 function joinExistingCluster(me: EtcdMemory, io: Io, config: EtcdConfig, view: ClusterView): void {
@@ -202,11 +216,11 @@ function joinExistingCluster(me: EtcdMemory, io: Io, config: EtcdConfig, view: C
     die(io, 'incompatible with current running cluster');
     return;
   }
-  const disk = io.disk(config.dataDir, createEtcdDisk);
-  disk.clusterId = view.clusterId;
-  disk.memberId = own.id;
-  disk.initialized = true;
-  startServer(me, io, config, disk, view.members);
+  startFirstTime(me, io, config, view.members, (disk) => {
+    disk.clusterId = view.clusterId;
+    disk.memberId = own.id;
+    disk.initialized = true;
+  });
 }
 
 /** Describes the first member of the cluster whose peer URLs are not in --initial-cluster. @source etcd:server/etcdserver/api/membership/cluster.go */
@@ -218,9 +232,21 @@ function mismatchOf(config: EtcdConfig, { members }: ClusterView): string | unde
     .filter(({ peerUrls }) => !listed.some((urls) => sameUrls(urls, peerUrls)))
     .sort((a, b) => compareIds(a.id, b.id));
   if (missing === undefined) return undefined;
+  const [url = ''] = missing.peerUrls;
+  const unmatched = listed.filter((urls) => !members.some(({ peerUrls }) => sameUrls(urls, peerUrls))).flat();
+  const alias = unmatched.find((other) => mayBeAlias(url, other));
+  if (alias !== undefined) return `not simulated: resolving ${alias} to compare it with the member's URL ${url}`;
   const member = `${missing.id}, [${missing.peerUrls.join(' ')}]`;
   const difference = `resolved urls: "${missing.peerUrls[0]}" != "${last?.[0]}"`;
   return `PeerURLs: no match found for existing member (${member}), last resolver error (${difference})`;
+}
+
+/** The real etcd resolves both hosts, so a name may stand for an address, and a short name for a full one. */
+function mayBeAlias(url: string, other: string): boolean {
+  const [host, otherHost] = [hostOfUrl(url), hostOfUrl(other)];
+  if (url.replace(host, '') !== other.replace(otherHost, '')) return false;
+  const addresses = [host, otherHost].filter((each) => parseIp(each) !== undefined).length;
+  return addresses === 1 || (addresses === 0 && host.split('.')[0] === otherHost.split('.')[0]);
 }
 
 function startServer(me: EtcdMemory, io: Io, config: EtcdConfig, disk: EtcdDisk, remotes: readonly EtcdMember[]): void {

@@ -1,13 +1,12 @@
 /** Restores a snapshot into a data directory: a new cluster with the old one's keys. @source etcd:etcdutl/snapshot/v3_snapshot.go */
 
 import { deepFreeze } from '../../../kernel/clone.ts';
-import type { EtcdKeyValue } from '../../api/protocols/etcd.ts';
 import type { EtcdSnapshotBlob } from '../../api/protocols/etcd-maintenance.ts';
 import { fromCiphertext } from '../../client/encrypted-value.ts';
 import { createEtcdDisk, type EtcdDisk } from '../server-memory.ts';
 import { restoredAuth } from '../store/auth.ts';
 import { grant } from '../store/lease.ts';
-import { beginWrite, deleteRange, endWrite, put } from '../store/mvcc.ts';
+import { loadHistory } from '../store/mvcc.ts';
 import { attachKeysToLeases } from '../store/store.ts';
 import { parseInitialCluster } from './flags.ts';
 import { advertisedUrlsError, initialClusterError, type NewCluster, writeNewCluster } from './new-cluster.ts';
@@ -49,20 +48,10 @@ export function restoredDisk(
   const { mvcc, leases } = store;
   store.auth = restoredAuth(blob.auth);
   for (const { id, ttlSeconds } of blob.leases) grant(leases, id, ttlSeconds, 0, 0);
-  const changes = [...blob.kvs].sort((a, b) => a.modRevision - b.modRevision);
-  for (let i = 0; i < changes.length; ) {
-    const revision = changes[i]!.modRevision;
-    const txn = { ...beginWrite(mvcc), revision };
-    for (; i < changes.length && changes[i]!.modRevision === revision; i++) {
-      const { key, value, version, lease }: EtcdKeyValue = changes[i]!;
-      if (version > 0) put(mvcc, txn, key, deepFreeze(fromCiphertext(value)), lease);
-      else deleteRange(mvcc, txn, key, undefined);
-    }
-    endWrite(mvcc, txn);
-  }
+  const records = blob.kvs.map((record) => ({ ...record, value: deepFreeze(fromCiphertext(record.value)) }));
+  const revision = blob.revision + bumpRevision;
+  loadHistory(mvcc, records, revision, markCompacted ? revision : blob.compactRevision);
   attachKeysToLeases(store);
-  mvcc.revision = Math.max(mvcc.revision, blob.revision) + bumpRevision;
-  if (markCompacted) mvcc.compactRevision = mvcc.revision;
   if (members !== undefined) writeNewCluster(disk, clusterOf(members));
   return disk;
 }

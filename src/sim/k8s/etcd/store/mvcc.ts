@@ -174,12 +174,14 @@ export function loadKeys(mvcc: Mvcc, keyValues: readonly EtcdKeyValue[], revisio
 /** Fills an empty store with the records of another. They keep their sizes and hashes, so that the two stores compare as equal. */
 export function loadHistory(
   mvcc: Mvcc,
-  records: readonly StoredKeyValue[],
+  records: readonly EtcdKeyValue[],
   revision: number,
   compactRevision: number,
 ): void {
   const txn = beginWrite(mvcc);
-  for (const stored of records.toSorted(byChange)) append(mvcc, txn, mvcc.keys.get(stored.key), stored);
+  for (const { key, createRevision, modRevision, version, value, lease } of records.toSorted(byChange))
+    append(mvcc, txn, mvcc.keys.get(key), record(key, createRevision, modRevision, version, value, lease));
+  endWrite(mvcc, txn);
   mvcc.revision = revision;
   mvcc.compactRevision = compactRevision;
   mvcc.log = listOfFrozen(mvcc.log.slice(logPosition(mvcc, compactRevision)));

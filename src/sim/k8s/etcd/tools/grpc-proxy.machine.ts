@@ -64,6 +64,13 @@ const FLAGS: FlagTable = {
   'key-file': { type: 'string', default: '' },
   'trusted-ca-file': { type: 'string', default: '' },
 };
+/** The real proxy's other flags. */
+const OTHER_FLAGS =
+  `discovery-srv discovery-srv-name insecure-discovery metrics-addr endpoints-auto-sync-interval resolver-prefix resolver-ttl
+  dial-keepalive-time dial-keepalive-timeout permit-without-stream grpc-keepalive-min-time grpc-keepalive-interval grpc-keepalive-timeout
+  namespace enable-pprof data-dir max-send-bytes max-recv-bytes max-concurrent-streams debug insecure-skip-tls-verify listen-cipher-suites
+  auto-tls client-crl-file self-signed-cert-validity tls-min-version tls-max-version experimental-serializable-ordering
+  experimental-leasing-prefix experimental-enable-grpc-logging`.split(/\s+/);
 
 export const grpcProxyMachine = plainServer<GrpcProxy, ProxyEvent>({
   id: 'etcdGrpcProxy',
@@ -80,6 +87,12 @@ export const grpcProxyMachine = plainServer<GrpcProxy, ProxyEvent>({
 
 function start(me: GrpcProxy, io: Io): void {
   const [, subcommand, ...rest] = me.args;
+  const lacking = OTHER_FLAGS.find((name) => rest.some((word) => word.split('=')[0] === `--${name}`));
+  if (lacking !== undefined) {
+    io.log(`not simulated: etcd grpc-proxy --${lacking}`);
+    io.exit(64);
+    return;
+  }
   const parsed = parseFlags(FLAGS, rest);
   if (subcommand !== 'start' || !parsed.ok) {
     io.log(parsed.ok ? 'grpc-proxy related command\n\nUsage:\n  etcd grpc-proxy [command]' : `Error: ${parsed.error}`);

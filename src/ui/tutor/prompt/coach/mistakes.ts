@@ -137,6 +137,8 @@ export function wrongShell(situation: Situation): Remark | undefined {
   if (hasHints && host === LAPTOP && variable !== '' && isForCluster) return words.shellVariable;
   const isWorker = host !== undefined && host !== LAPTOP && !cluster.file(host, '/etc/kubernetes/admin.conf');
   if (isWorker && output.includes('localhost:8080')) return words.onWorker(host);
+  if (/\betcdctl .*\bsnapshot (restore|status)\b/.test(command) && output.includes('Available Commands:'))
+    return words.movedToEtcdutl;
   const isLocalEtcd = program === 'etcdctl' && !command.includes('--endpoints') && /deadline|not found/.test(output);
   if (isLocalEtcd && (host === LAPTOP || (isWorker && !/^(cp|etcd)/.test(host))))
     return supplying(words.onControlPlane, 'ssh');

@@ -44,6 +44,7 @@ export const coachEnglish = {
   onWorker: (host: string) => `kubectl has no kubeconfig on ${host}. Use it on the laptop; \`exit\` leaves a node.`,
   onNode: (program: string, form: string) => `This is the laptop. Run \`${program}\` on a node, after ${form}.`,
   onControlPlane: (form: string) => `etcd does not run on this machine. Use ${form} to go to a control plane.`,
+  movedToEtcdutl: 'Since etcd 3.6, `etcdctl` only saves snapshots. Restore or inspect one with `etcdutl snapshot`.',
   etcdCertificates: 'etcd answers only clients with a certificate. See the flags in `etcdctl --help`.',
   fileOnNode: (form: string) => `This is the laptop. That path is on the nodes: ${form} first.`,
   fileOnLaptop: (file: string) => `${file} is on the laptop, not here. \`exit\` goes back.`,

@@ -44,6 +44,7 @@ export const coachSpanish: typeof coachEnglish = {
   onWorker: (host) => `En ${host}, kubectl no tiene kubeconfig. Úsalo en la laptop; de un nodo sales con \`exit\`.`,
   onNode: (program, form) => `Estás en la laptop. \`${program}\` se usa en un nodo: entra con ${form}.`,
   onControlPlane: (form) => `etcd no corre en esta máquina. Entra con ${form} en un control plane.`,
+  movedToEtcdutl: 'Desde etcd 3.6, `etcdctl` solo guarda snapshots. Restaura o revisa uno con `etcdutl snapshot`.',
   etcdCertificates: 'etcd solo responde a clientes con certificado. Mira los flags en `etcdctl --help`.',
   fileOnNode: (form) => `Estás en la laptop. Esa ruta es de los nodos: entra con ${form}.`,
   fileOnLaptop: (file) => `${file} está en la laptop, no aquí. Vuelve con \`exit\`.`,

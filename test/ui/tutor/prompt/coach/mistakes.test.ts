@@ -53,6 +53,7 @@ test.each<Row>([
   ['etcdctl get a', 'deadline exceeded', words.onControlPlane('`ssh`'), onNode],
   ['etcdctl get a', undefined, words.onControlPlane('`ssh`')],
   ['ssh cp-1 etcdctl get a', 'error reading server preface: EOF', words.etcdCertificates],
+  ['ssh cp-1 etcdctl snapshot restore a.db', 'Available Commands:', words.movedToEtcdutl],
   ['etcdctl get a --endpoints=b', 'deadline exceeded', undefined],
   ['etcdctl get a', 'deadline exceeded', undefined, inPod],
   ['ssh etcd-1 etcdctl get a', 'deadline exceeded', undefined],

@@ -20,6 +20,11 @@ const common = {
   raisesGeneration: specChanged,
 } as const;
 
+function policyWarnings({ spec }: AdmissionPolicy): string[] {
+  const readsManagedFields = /\.\??managedFields\b/.test(JSON.stringify(spec ?? {}));
+  return readsManagedFields ? ['not simulated: metadata.managedFields in the objects that a policy sees'] : [];
+}
+
 /** @source pkg/registry/admissionregistration/validatingadmissionpolicy/strategy.go */
 export const validatingadmissionpolicies = defineKind<AdmissionPolicy>({
   ...common,
@@ -30,6 +35,7 @@ export const validatingadmissionpolicies = defineKind<AdmissionPolicy>({
   initialStatus: {},
   defaults: defaultPolicy,
   validate: validateValidatingPolicy,
+  warnings: policyWarnings,
   prepareStatusUpdate: withOldMetadata,
   validateStatusUpdate: validatePolicyStatus,
   columns: columns('Name,#Validations,ParamKind,Age'),
@@ -45,6 +51,7 @@ export const mutatingadmissionpolicies = defineKind<AdmissionPolicy>({
   storageVersion: { group: 'admissionregistration.k8s.io', version: 'v1beta1' },
   defaults: defaultPolicy,
   validate: validateMutatingPolicy,
+  warnings: policyWarnings,
   columns: columns('Name,#Mutations,ParamKind,Age'),
   row: (policy, nowMs) => policyCells(policy, policy.spec?.mutations?.length ?? 0, nowMs),
 });

@@ -88,7 +88,9 @@ const LEVELS: readonly (readonly [string, number, number, (readonly [number, num
   ['workload-low', 100, 90, [128, 6, 50]],
 ];
 
-const metadata = (name: string) => ({ name, annotations: { 'apf.kubernetes.io/autoupdate-spec': 'true' } });
+export const AUTOUPDATE_SPEC = 'apf.kubernetes.io/autoupdate-spec';
+
+const metadata = (name: string) => ({ name, annotations: { [AUTOUPDATE_SPEC]: 'true' } });
 
 /** @param now  RFC 3339, the transition time of the conditions */
 export function flowObjects(now: string): readonly KubeObject[] {

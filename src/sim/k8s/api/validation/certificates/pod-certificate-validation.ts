@@ -8,6 +8,7 @@ import { parseSigningRequest } from '../../../../lib/certificates/certificate.ts
 import { pemBlock } from '../../../../lib/certificates/pem.ts';
 import { signingRequestProblem } from '../../../../lib/certificates/pem-problems.ts';
 import { keyInfoOf, publicKeyOf } from '../../../../lib/certificates/real-keys.ts';
+import { limitIn } from '../../../../lib/limit.ts';
 import { type FieldError, invalid, invalidUnquoted, required, tooLong } from '../../field-error.ts';
 import { pushComplaints } from '../../metadata.ts';
 import { isDnsSubdomain, isQualifiedName } from '../../names.ts';
@@ -89,5 +90,6 @@ function stubError(request: PodCertificateRequest): FieldError | undefined {
     return invalidUnquoted(STUB, 'unknown public key type; supported types are Ed25519, ECDSA, and RSA');
   if (key.type === 'RSA' && !RSA_BITS.includes(key.modulus.length * 8))
     return invalid(STUB, `${key.modulus.length * 8}-bit modulus`, 'RSA keys must have modulus size 3072 or 4096');
-  return signingRequestProblem(stubPem(request)) === undefined ? undefined : invalidUnquoted(STUB, 'invalid signature');
+  const wrong = signingRequestProblem(stubPem(request));
+  return wrong === undefined ? undefined : invalidUnquoted(STUB, limitIn(wrong) ?? 'invalid signature');
 }

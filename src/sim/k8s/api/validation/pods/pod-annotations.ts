@@ -10,6 +10,7 @@ import { forbiddenField, invalid } from '../../field-error.ts';
 import { MAX_INT32 } from '../../names.ts';
 import { APP_ARMOR } from '../../pods/app-armor-annotation.ts';
 import type { Pod, PodSpec, StringMap } from '../../types.ts';
+import { validateTolerationsAnnotation } from './old-annotations.ts';
 import { validateDescendingPath } from './path-validation.ts';
 import { visitContainers } from './pod-host-validation.ts';
 
@@ -22,6 +23,7 @@ export function validatePodAnnotations(
   spec: PodSpec,
   field: string,
 ): void {
+  validateTolerationsAnnotation(errors, annotations, field);
   for (const [key, value] of Object.entries(annotations)) {
     const at = `${field}[${key}]`;
     if (key === MIRROR_ANNOTATION && !spec.nodeName) {

@@ -8,7 +8,7 @@ import { isRecord } from '../../../../lib/is-record.ts';
 import { steadyRegex } from '../../../../lib/regex/steady-regex.ts';
 import { duplicate, type FieldError, invalid, notSupported, required, tooLong } from '../../field-error.ts';
 import { pushComplaints } from '../../metadata.ts';
-import { isDnsSubdomain, isUnixId } from '../../names.ts';
+import { isDnsLabel, isDnsSubdomain, isUnixId } from '../../names.ts';
 import type { PodSpec } from '../../types.ts';
 import type { Fields } from '../fields.ts';
 import { itemsIn, textIn } from '../fields.ts';
@@ -142,8 +142,9 @@ function validateAppArmor(errors: FieldError[], profile: unknown, field: string)
 }
 
 const MAX_WINDOWS_USER = 104;
+const MAX_WINDOWS_DOMAIN = 256;
+const NETBIOS_NAME = /^(?!\.)[^\\/:*?"<>|]{1,15}$/;
 
-/** The domain of a Windows user is not checked. */
 function validateWindowsOptions(errors: FieldError[], options: unknown, field: string): void {
   if (!isRecord(options)) return;
   const { runAsUserName: name, gmsaCredentialSpecName: credentials } = options;
@@ -157,8 +158,15 @@ function validateWindowsOptions(errors: FieldError[], options: unknown, field: s
   const parts = name.split('\\');
   const user = parts.at(-1) ?? '';
   if (name === '') refuse('runAsUserName cannot be an empty string');
+  else if (/\p{Cc}/u.test(name)) refuse('runAsUserName cannot contain control characters');
   else if (parts.length > 2) refuse('runAsUserName cannot contain more than one backslash');
   else {
+    const domain = parts.at(-2);
+    if (domain !== undefined && domain.length >= MAX_WINDOWS_DOMAIN)
+      refuse(`runAsUserName's Domain length must be under ${MAX_WINDOWS_DOMAIN} characters`);
+    const isDnsName = domain?.split('.').every((label) => isDnsLabel(label.toLowerCase()).length === 0);
+    if (domain !== undefined && !isDnsName && !NETBIOS_NAME.test(domain))
+      refuse("runAsUserName's Domain doesn't match the NetBios nor the DNS format");
     if (user === '') refuse("runAsUserName's User cannot be empty");
     if (user.length > MAX_WINDOWS_USER)
       refuse(`runAsUserName's User length must not be longer than ${MAX_WINDOWS_USER} characters`);
