@@ -194,6 +194,13 @@ describe('a mutating policy', () => {
     expect(labels()).toEqual({ app: 'web', ...added });
   });
 
+  it('fails if the type of a literal is not the path of its field', () => {
+    mutating('p', applies("spec: Object.spec{containers: [Object.spec.container{name: 'side'}]}"));
+    expect(verdict(post())).toContain(
+      'unexpected type name "Object.spec.container", expected "Object.spec.containers"',
+    );
+  });
+
   it('merges lists by their keys, and what it adds gets defaults', () => {
     mutating(
       'p',

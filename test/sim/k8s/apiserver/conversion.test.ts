@@ -67,9 +67,14 @@ describe('a conversion webhook', () => {
     const rules = [{ apiGroups: ['ex.com'], apiVersions: ['v1'], operations: ['CREATE'], resources: ['lamps'] }];
     const hook = { name: 'a.ex.com', rules, clientConfig: { url: 'https://192.168.56.21:1' }, failurePolicy: 'Ignore' };
     const webhooks = [{ ...hook, sideEffects: 'None', admissionReviewVersions: ['v1'] }];
-    world.post('/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations', { metadata: { name: 'a' }, webhooks });
+    world.post('/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations', {
+      metadata: { name: 'a' },
+      webhooks,
+    });
     world.run(1);
-    expect([world.post(V1, lamp('v1', 'a', {})).status, world.post(V2, lamp('v2', 'b', {})).status]).toEqual([201, 501]);
+    expect([world.post(V1, lamp('v1', 'a', {})).status, world.post(V2, lamp('v2', 'b', {})).status]).toEqual([
+      201, 501,
+    ]);
   });
 
   it('is called for writes and reads', () => {

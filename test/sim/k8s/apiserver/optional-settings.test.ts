@@ -5,13 +5,16 @@ import type { World } from './world.ts';
 
 const withPlugins = (names: string) => worldWith([`--enable-admission-plugins=${names}`]);
 const postPod = (world: World, spec: object = {}, path = CORE) => world.post(`${path}/pods`, pod('web', spec), DRY);
-const file = (kind: string, fields: object) => JSON.stringify({ apiVersion: 'apiserver.config.k8s.io/v1', kind, ...fields });
-const jwt = (iss: string) => `${[{ alg: 'RS256' }, { iss }].map((part) => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.')}.AAAA`;
+const file = (kind: string, fields: object) =>
+  JSON.stringify({ apiVersion: 'apiserver.config.k8s.io/v1', kind, ...fields });
+const jwt = (iss: string) =>
+  `${[{ alg: 'RS256' }, { iss }].map((part) => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.')}.AAAA`;
 
 describe('admission plugins', () => {
   it('NamespaceAutoProvision creates the namespace, but not in a dry run', () => {
     const world = withPlugins('NamespaceAutoProvision');
-    const post = (query = {}) => world.post('/api/v1/namespaces/blue/configmaps', { metadata: { name: 'a' } }, query).status;
+    const post = (query = {}) =>
+      world.post('/api/v1/namespaces/blue/configmaps', { metadata: { name: 'a' } }, query).status;
     expect([post(DRY), post(), world.get('/api/v1/namespaces/blue').status]).toEqual([404, 201, 200]);
   });
 
@@ -76,7 +79,9 @@ describe('authentication', () => {
 
   it('refuses only the tokens that OIDC or a webhook would judge', () => {
     const oidc = worldWith(['--oidc-issuer-url=https://id', '--oidc-client-id=a']);
-    expect([jwt('https://id'), jwt('https://other'), 'a'].map((token) => statusOf(oidc, token))).toEqual([501, 401, 401]);
+    expect([jwt('https://id'), jwt('https://other'), 'a'].map((token) => statusOf(oidc, token))).toEqual([
+      501, 401, 401,
+    ]);
     const webhook = worldWith(['--authentication-token-webhook-config-file=/w']);
     expect([statusOf(webhook, 'a'), statusOf(webhook)]).toEqual([501, 200]);
     expect(webhook.post('/apis/authentication.k8s.io/v1/tokenreviews', { spec: { token: 'a' } }).status).toBe(501);
@@ -88,7 +93,8 @@ describe('authentication', () => {
 });
 
 describe('an authorization webhook', () => {
-  const statuses = (world: World, user = 'jane') => ['/version', `${CORE}/pods`].map((path) => world.ask({ path }, user).status);
+  const statuses = (world: World, user = 'jane') =>
+    ['/version', `${CORE}/pods`].map((path) => world.ask({ path }, user).status);
 
   it('decides what the authorizers before it do not allow', () => {
     const world = worldWith(['--authorization-mode=RBAC,Webhook', '--authorization-webhook-config-file=/w']);

@@ -108,7 +108,8 @@ describe('a namespace', () => {
 });
 
 describe('the configuration file', () => {
-  const read = (files: Record<string, string>) => readAdmissionConfiguration('/etc/admission', { readFile: (path) => files[path], listFiles: () => [] });
+  const read = (files: Record<string, string>) =>
+    readAdmissionConfiguration('/etc/admission', { readFile: (path) => files[path], listFiles: () => [] });
 
   it.each<[object, string]>([
     [{ defaults: { enforce: 'strict' } }, 'enforce: must be one of privileged, baseline, restricted'],

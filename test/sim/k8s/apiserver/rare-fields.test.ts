@@ -7,15 +7,39 @@ const OLD = 'scheduler.alpha.kubernetes.io';
 const node = (fields: object, annotations = {}) => ({ metadata: { name: 'a', annotations }, ...fields });
 const autoscaler = {
   metadata: { name: 'a' },
-  spec: { scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'a' }, maxReplicas: 1, behavior: { scaleUp: { policies: [] } } },
+  spec: {
+    scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'a' },
+    maxReplicas: 1,
+    behavior: { scaleUp: { policies: [] } },
+  },
 };
 
 it.each([
-  ['a wrong Windows domain', `${CORE}/pods`, pod('a', { securityContext: { windowsOptions: { runAsUserName: '.a\\b' } } }), 'Domain'],
-  ['tolerations that are no JSON', `${CORE}/pods`, pod('a', {}, { annotations: { [`${OLD}/tolerations`]: '[' } }), 'unexpected end'],
-  ['a taint without an effect', '/api/v1/nodes', node({}, { [`${OLD}/taints`]: '[{"key":"a"}]' }), 'effect: Required value'],
+  [
+    'a wrong Windows domain',
+    `${CORE}/pods`,
+    pod('a', { securityContext: { windowsOptions: { runAsUserName: '.a\\b' } } }),
+    'Domain',
+  ],
+  [
+    'tolerations that are no JSON',
+    `${CORE}/pods`,
+    pod('a', {}, { annotations: { [`${OLD}/tolerations`]: '[' } }),
+    'unexpected end',
+  ],
+  [
+    'a taint without an effect',
+    '/api/v1/nodes',
+    node({}, { [`${OLD}/taints`]: '[{"key":"a"}]' }),
+    'effect: Required value',
+  ],
   ['a feature in lower case', '/api/v1/nodes', node({ status: { declaredFeatures: ['a'] } }), 'invalid feature name'],
-  ['no scaling policies', '/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers', autoscaler, 'at least one Policy'],
+  [
+    'no scaling policies',
+    '/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers',
+    autoscaler,
+    'at least one Policy',
+  ],
 ])('refuses %s', (_what, path, body, error) => {
   expect(verdict(world.post(path, body, DRY))).toMatch(new RegExp(`^422 .*${error}`));
 });

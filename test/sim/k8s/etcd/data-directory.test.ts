@@ -108,7 +108,10 @@ describe('a restored snapshot', () => {
   it('keeps its compaction, and the versions of its keys', () => {
     const compacted = storeAfter(...HISTORY, { method: 'Compact', revision: 5 });
     const { mvcc } = restoredDisk(snapshotOf(compacted), plain).store;
-    expect([range(mvcc, ALL), range(mvcc, { ...ALL, revision: 4 })]).toEqual([range(compacted.mvcc, ALL), etcdErrors.compacted]);
+    expect([range(mvcc, ALL), range(mvcc, { ...ALL, revision: 4 })]).toEqual([
+      range(compacted.mvcc, ALL),
+      etcdErrors.compacted,
+    ]);
   });
 
   it('can begin at a higher revision, with all before it compacted', () => {

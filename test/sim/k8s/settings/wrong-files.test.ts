@@ -13,10 +13,7 @@ import { text } from '../../../../src/sim/lib/fields.ts';
 const ERRORS = {
   config: (file) => text(parseConfiguration(file), 'error'),
   'admission-control-config-file': (file) =>
-    text(
-      readAdmissionConfiguration('file', { readFile: () => file, listFiles: () => [] }),
-      'error',
-    ),
+    text(readAdmissionConfiguration('file', { readFile: () => file, listFiles: () => [] }), 'error'),
   'audit-policy-file': (file) => `loading audit policy file: ${text(readAuditPolicy('file', file), 'error')}`,
   'authentication-config': (file) => text(readAuthenticationConfiguration('file', file, false)),
   'authorization-config': (file) => text(readAuthorizationConfiguration('file', file)),

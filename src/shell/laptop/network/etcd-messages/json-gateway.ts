@@ -66,12 +66,12 @@ export function completed(answer: object): object {
   return { ...answer, downgradeInfo: { enabled: targetVersion !== '', targetVersion } };
 }
 
-/** Parses one JSON document, or for a stream any number of them, one per line. */
+/** Parses one JSON document, or for a stream any number of them, each within one line. */
 function documentsOf(body: string): unknown[] {
   const text = body.trim() || '{}';
   const whole = parsed(text);
   if (whole !== undefined) return [whole];
-  const lines = text.split('\n').map(parsed);
+  const lines = text.split(/\n|(?<=\}) ?(?=\{)/).map(parsed);
   if (lines.includes(undefined)) throw new WrongJson(`syntax error: ${JSON.stringify(text.slice(0, 40))} is not JSON`);
   return lines;
 }

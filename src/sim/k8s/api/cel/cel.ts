@@ -36,7 +36,11 @@ interface Scope {
  * Evaluates an expression. `cel-values.ts` describes the values of the variables and of the result.
  * @param total  the steps of this evaluation are added to it
  */
-export function evaluateCel(expression: string, variables: Readonly<Record<string, unknown>>, total = { steps: 0 }): CelResult {
+export function evaluateCel(
+  expression: string,
+  variables: Readonly<Record<string, unknown>>,
+  total = { steps: 0 },
+): CelResult {
   const parsed = parseCel(expression);
   if (!('tree' in parsed)) return { ok: false, error: parsed.text };
   const work = { steps: 0 };

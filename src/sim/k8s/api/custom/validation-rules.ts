@@ -53,7 +53,9 @@ export function validateRules(
     const own = (part.schema['x-kubernetes-validations'] ?? []).flatMap((rule) => {
       if (total.steps > COST_BUDGET) return [];
       const error = broken(rule, part, total, warn);
-      return total.steps > COST_BUDGET ? invalid(part.path || NO_FIELD, part.schema.type ?? 'object', OUT_OF_BUDGET) : (error ?? []);
+      return total.steps > COST_BUDGET
+        ? invalid(part.path || NO_FIELD, part.schema.type ?? 'object', OUT_OF_BUDGET)
+        : (error ?? []);
     });
     return [...own, ...partsOf(part).flatMap(check)];
   };
@@ -95,7 +97,12 @@ const REASONS: Readonly<Record<string, FieldErrorType>> = {
 };
 
 /** Ratcheting excuses neither a transition rule nor a rule that cannot be evaluated. */
-function broken(rule: ValidationRule, part: Part, total: { steps: number }, warn?: (text: string) => void): FieldError | undefined {
+function broken(
+  rule: ValidationRule,
+  part: Part,
+  total: { steps: number },
+  warn?: (text: string) => void,
+): FieldError | undefined {
   const { schema, value, path } = part;
   const old = part.old ?? undefined;
   const aboutChange = /\boldSelf\b/.test(rule.rule);

@@ -25,6 +25,8 @@ export type Files = Pick<Io, 'readFile' | 'listFiles'>;
 
 export function refuseLackingCheck(admission: Admission, object: KubeObject | undefined): Status | undefined {
   const { options, lackingChecks = [] } = admission.server.me;
+  // A static pod runs whatever admission says about its mirror.
+  if (isNewPod(admission) && admission.user.groups.includes('system:nodes')) return undefined;
   const check = lackingChecks.find(
     ({ plugin, rules, scope }) =>
       options.admissionPlugins.includes(plugin) &&

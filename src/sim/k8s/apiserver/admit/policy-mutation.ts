@@ -26,7 +26,9 @@ export function mutate(kind: Kind, object: KubeObject, mutation: Mutation, varia
   const result = evaluated(expression, variables);
   if (!result.ok) return result.error;
   const roots = isJsonPatch ? list(result.value).map((operation) => at(operation, 'value')) : [result.value];
-  const mismatches = roots.flatMap((root) => (isRecord(root) && literalTypes.has(root) ? wrongTypeNames(root, literalTypes.get(root) ?? '') : []));
+  const mismatches = roots.flatMap((root) =>
+    isRecord(root) && literalTypes.has(root) ? wrongTypeNames(root, literalTypes.get(root) ?? '') : [],
+  );
   if (mismatches.length > 0) return `type mismatch: ${mismatches.join('\n')}`;
   const patch = plainOf(result.value);
   const patched = isJsonPatch ? jsonPatched(object, patch) : applied(kind, object, patch);
@@ -39,9 +41,14 @@ export function mutate(kind: Kind, object: KubeObject, mutation: Mutation, varia
 function wrongTypeNames(value: unknown, expected: string): string[] {
   if (typeof value !== 'object' || value === null) return [];
   const name = literalTypes.get(value);
-  const inner = Object.entries(value).flatMap(([field, item]) => wrongTypeNames(item, name === undefined ? expected : `${expected}.${field}`));
+  const inner = Object.entries(value).flatMap(([field, item]) =>
+    wrongTypeNames(item, name === undefined ? expected : `${expected}.${field}`),
+  );
   if (name === undefined || name === expected) return inner;
-  return [`unexpected type name "${name}", expected "${expected}", which matches field name path from root Object type`, ...inner];
+  return [
+    `unexpected type name "${name}", expected "${expected}", which matches field name path from root Object type`,
+    ...inner,
+  ];
 }
 
 /** A `test` that fails is no error: it is how a patch says that it does not apply. */

@@ -11,6 +11,7 @@ import type { AppResponse } from '../../../lib/network/http.ts';
 import { decodeAs } from '../../api/custom/custom-kind.ts';
 import { deepEqual } from '../../api/equal.ts';
 import type { Kind } from '../../api/kind.ts';
+import { LEDGER, type Ledger, ledgerOf, withManagedFields } from '../../api/managed-fields/ledger.ts';
 import { applyJsonPatch } from '../../api/patch/patch.ts';
 import { internalError, notFound } from '../../api/status.ts';
 import type { KubeObject, Status } from '../../api/types.ts';
@@ -20,11 +21,20 @@ import { noteMutation } from '../gates.ts';
 import type { ApiRequest, Server } from '../memory.ts';
 import { newUid, warn } from '../request.ts';
 import { cachedIn } from '../watch/watch-cache.ts';
+import { ledgerOfChange } from '../write/managed-fields.ts';
 import { celVariables, conditionsHold } from './admission-conditions.ts';
 import { conversionLimit, isExempt, matchesSelectors, matchingVersion, needsGoneNamespace } from './admission-match.ts';
 import { type Admission, forbid } from './admission-plugin.ts';
 import { type AdmissionResponse, admissionReview, readReview } from './admission-review.ts';
-import { fromVersion, inVersion, postedKind, reviewOf, withAssigned, withoutAssigned } from './reviewed-request.ts';
+import {
+  fromVersion,
+  inVersion,
+  postedKind,
+  type Review,
+  reviewOf,
+  withAssigned,
+  withoutAssigned,
+} from './reviewed-request.ts';
 import { callHook, failedPost } from './webhook-call.ts';
 
 export type HookPhase = 'mutating' | 'validating';
@@ -110,9 +120,21 @@ function ask(server: Server, request: ApiRequest, round: HookRound, admission: A
   const uid = newUid(server);
   const tag: HookTag = { kind: 'webhook', request: request.call, hook: index, uid };
   const review = reviewOf(admission, versionFor(hook, admission), seenIn(round.phase, admission, round.object));
-  const problem = callHook(server, hook, admissionReview(admission, review, uid), tag);
+  const problem = callHook(server, hook, admissionReview(admission, withManagers(admission, review), uid), tag);
   if (problem === undefined) round.open++;
   else failed(server, request, round, hook, `failed to call webhook: ${failedPost(hook, problem)}`);
+}
+
+/** Managed fields are computed when they are read, so only here, where a webhook is really called. */
+function withManagers({ request: { change }, subresource }: Admission, review: Review): Review {
+  if (change === undefined || subresource === 'scale') return review;
+  const shown = (object: KubeObject | undefined, ledger: Ledger | undefined) =>
+    object && withManagedFields({ ...object, [LEDGER]: ledger });
+  return {
+    ...review,
+    object: shown(review.object, ledgerOfChange(change)),
+    oldObject: shown(review.oldObject, ledgerOf(change.old)),
+  };
 }
 
 function seenIn(phase: HookPhase, admission: Admission, object: KubeObject | undefined): KubeObject | undefined {

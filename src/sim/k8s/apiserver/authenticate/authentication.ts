@@ -48,7 +48,8 @@ export function authenticate(
   if (certificate !== undefined && me.credentials.clientCa !== '') {
     const error = verify(certificate, { roots: me.credentials.clientCa, nowMs: io.wallMs(), usage: 'client auth' });
     if (error === undefined) return { ok: true, user: userOfCertificate(certificate) };
-    if (isFrontProxy(server, certificate)) return { ok: false, errors, lacking: 'authentication by the headers of a front proxy' };
+    if (isFrontProxy(server, certificate))
+      return { ok: false, errors, lacking: 'authentication by the headers of a front proxy' };
     const serial = parseCertificates(certificate)[0]?.serial ?? '';
     errors.push(`verifying certificate SN=${BigInt(`0x${serial || '0'}`)}, SKID=, AKID= failed: ${error}`);
   }

@@ -99,9 +99,12 @@ function withoutTimes(managers: Managers): readonly object[] {
 
 /** The value to store: the object with its managed fields, without resourceVersion, which etcd assigns when storing. */
 export function valueToStore(change: Change): KubeObject {
-  const ledger = 'ledger' in change ? change.ledger : ledgerOf(change.old);
   const { resourceVersion: _revision, ...metadata } = change.object.metadata;
-  return Object.freeze({ ...change.object, metadata, [LEDGER]: ledger });
+  return Object.freeze({ ...change.object, metadata, [LEDGER]: ledgerOfChange(change) });
+}
+
+export function ledgerOfChange(change: Change): Ledger | undefined {
+  return 'ledger' in change ? change.ledger : ledgerOf(change.old);
 }
 
 /** `kubectl/vX.Y.Z (linux/amd64)` → `kubectl` */
