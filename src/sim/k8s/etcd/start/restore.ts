@@ -6,7 +6,7 @@ import { fromCiphertext } from '../../client/encrypted-value.ts';
 import { createEtcdDisk, type EtcdDisk } from '../server-memory.ts';
 import { restoredAuth } from '../store/auth.ts';
 import { grant } from '../store/lease.ts';
-import { loadHistory } from '../store/mvcc.ts';
+import { loadHistory, measured } from '../store/mvcc.ts';
 import { attachKeysToLeases } from '../store/store.ts';
 import { parseInitialCluster } from './flags.ts';
 import { advertisedUrlsError, initialClusterError, type NewCluster, writeNewCluster } from './new-cluster.ts';
@@ -48,7 +48,7 @@ export function restoredDisk(
   const { mvcc, leases } = store;
   store.auth = restoredAuth(blob.auth);
   for (const { id, ttlSeconds } of blob.leases) grant(leases, id, ttlSeconds, 0, 0);
-  const records = blob.kvs.map((record) => ({ ...record, value: deepFreeze(fromCiphertext(record.value)) }));
+  const records = blob.kvs.map((record) => measured({ ...record, value: deepFreeze(fromCiphertext(record.value)) }));
   const revision = blob.revision + bumpRevision;
   loadHistory(mvcc, records, revision, markCompacted ? revision : blob.compactRevision);
   attachKeysToLeases(store);

@@ -146,6 +146,11 @@ function record(
   return stored;
 }
 
+/** Adds the size and the hash. */
+export function measured({ key, createRevision, modRevision, version, value, lease }: EtcdKeyValue): StoredKeyValue {
+  return record(key, createRevision, modRevision, version, value, lease);
+}
+
 function append(mvcc: Mvcc, txn: WriteTxn, history: KeyHistory | undefined, stored: StoredKeyValue): void {
   if (history === undefined) {
     const fresh: KeyHistory = { key: stored.key, revisions: [stored] };
@@ -174,13 +179,12 @@ export function loadKeys(mvcc: Mvcc, keyValues: readonly EtcdKeyValue[], revisio
 /** Fills an empty store with the records of another. They keep their sizes and hashes, so that the two stores compare as equal. */
 export function loadHistory(
   mvcc: Mvcc,
-  records: readonly EtcdKeyValue[],
+  records: readonly StoredKeyValue[],
   revision: number,
   compactRevision: number,
 ): void {
   const txn = beginWrite(mvcc);
-  for (const { key, createRevision, modRevision, version, value, lease } of records.toSorted(byChange))
-    append(mvcc, txn, mvcc.keys.get(key), record(key, createRevision, modRevision, version, value, lease));
+  for (const stored of records.toSorted(byChange)) append(mvcc, txn, mvcc.keys.get(stored.key), stored);
   endWrite(mvcc, txn);
   mvcc.revision = revision;
   mvcc.compactRevision = compactRevision;
