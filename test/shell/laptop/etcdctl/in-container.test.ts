@@ -44,6 +44,6 @@ describe("kubectl exec in etcd's pod", () => {
   });
 });
 
-it("the node's etcdctl prefers a flag to its variable", async () => {
-  expect(await say(shell, 'ssh cp-1 ETCDCTL_WRITE_OUT=json etcdctl member list -w simple')).toContain('started, cp-1');
+it("the node's etcdctl prefers a flag to the variable of .bashrc", async () => {
+  expect(await say(shell, 'ssh cp-1 etcdctl member list --endpoints=https://cp-1:2379')).toContain('started, cp-1');
 });

@@ -53,6 +53,25 @@ it('does not let a member join with a wrong --initial-cluster', () => {
   );
 });
 
+it('says that it cannot compare a name with the address of a member', () => {
+  const world = running(1);
+  world.good('cp-1', { method: 'MemberAdd', peerUrls: [`http://${world.ip('extra')}:2380`], isLearner: true });
+  const flags = world.args('extra', ['cp-1', 'extra'], 'existing');
+  world.start(
+    'extra',
+    flags.map((flag) => flag.replace('10.0.0.11:2380', 'cp-1:2380')),
+  );
+  world.run(5);
+  expect(world.log('extra')).toContain('not simulated: resolving http://cp-1:2380');
+});
+
+it('forgets a first start that could not open its ports', () => {
+  const world = running(1, '--listen-peer-urls=http://10.0.0.99:2380');
+  world.start('cp-1', world.args('cp-1', ['cp-1'], 'new'));
+  world.run(2);
+  expect(world.log('cp-1')).not.toContain('already been initialized');
+});
+
 it('writes a nested transaction to the log, even if it only reads', () => {
   const world = running(1);
   const index = () => world.good<'Status'>('cp-1', { method: 'Status' }).raftIndex;

@@ -167,13 +167,7 @@ function append(mvcc: Mvcc, txn: WriteTxn, history: KeyHistory | undefined, stor
 
 /** Fills an empty store with the current values of all keys, as right after a compaction at `revision`. */
 export function loadKeys(mvcc: Mvcc, keyValues: readonly EtcdKeyValue[], revision: number): void {
-  const txn = beginWrite(mvcc);
-  for (const { key, createRevision, modRevision, version, value, lease } of keyValues.toSorted(byChange))
-    append(mvcc, txn, undefined, record(key, createRevision, modRevision, version, value, lease));
-  endWrite(mvcc, { ...txn, revision });
-  mvcc.revision = revision;
-  mvcc.compactRevision = revision;
-  mvcc.log = listOfFrozen(mvcc.log.slice(logPosition(mvcc, revision)));
+  loadHistory(mvcc, keyValues.map(measured), revision, revision);
 }
 
 /** Fills an empty store with the records of another. They keep their sizes and hashes, so that the two stores compare as equal. */
