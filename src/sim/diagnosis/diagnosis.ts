@@ -53,6 +53,14 @@ export interface RouteController {
   readonly name: string;
   /** Its processes that serve an Ingress or another kind of route. */
   serving(context: DiagnosisContext, route: KubeObject): readonly Process[];
+  /** Why its proxy has found no route for a request. @param nearest  a route that has the request's host and path */
+  whyNoRouter?(context: DiagnosisContext, request: ProxiedRequest, nearest?: KubeObject): Finding | undefined;
+}
+
+export interface ProxiedRequest {
+  /** The proxy that has got it, and the port in its pod. */
+  readonly server: { readonly process: string; readonly port: number } | undefined;
+  readonly sent: { readonly body?: unknown; readonly tls?: unknown };
 }
 
 export interface PodNetwork {

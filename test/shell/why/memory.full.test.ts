@@ -56,9 +56,23 @@ describe('why', { timeout: SLOW }, () => {
       cure,
     );
     expect(kills).toBe('');
-    expect(node).toMatch(/insufficient memory.*pass by itself.*pod\/leak-\S+ took 7.\dGi/s);
+    expect(node).toMatch(/still reports MemoryPressure.*pass by itself.*pod\/leak-\S+ took 7.\dGi/s);
     expect(owner).toMatch(/Evicted.*Threshold quantity: 100Mi.*It has no memory limit/s);
     expect(cured).toContain('No fault found in deployment/leak');
+  });
+
+  test('of a workload tells of its eviction, also when the evicted pod is gone', async () => {
+    const script = `kubectl create deploy big --image=polinux/stress -- stress --vm 1 --vm-bytes 7820M --vm-hang 0; sleep 40`;
+    const [first, gone, innocent] = await answers(
+      script,
+      'why deploy/big',
+      'kubectl delete pod --field-selector status.phase=Failed; why deploy/big',
+      'kubectl delete deploy big; kubectl create deploy web --image=nginx; sleep 5; why deploy/web',
+    );
+    expect(first).toMatch(/taint stay for 300 s.*Evicted.*pod\/big-\S+ took 7.6Gi/s);
+    expect(gone).toMatch(/The kubelet evicted pod\/big-.* of deployment\/big took 7.6Gi/s);
+    expect(innocent).toMatch(/still reports MemoryPressure.*pod\/big-\S+ took 7.6Gi/s);
+    expect(`${first}${gone}`).not.toContain('not ready yet');
   });
 
   test('counts files in memory after their writer is killed', async () => {

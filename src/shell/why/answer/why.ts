@@ -21,6 +21,7 @@ import {
   remark,
   withRetired,
 } from '../core/finding.ts';
+import { withFellowSufferers } from '../core/outages.ts';
 import type { Question } from '../core/question.ts';
 import { topicOf } from '../core/topics.ts';
 import { investigationOf } from '../inquiry/investigation.ts';
@@ -28,6 +29,7 @@ import { MAX_FINDINGS } from '../inquiry/layers.ts';
 import { podsOf, whyObject } from '../inquiry/objects.ts';
 import { linesOf, requestLines, type WhyLine, withoutLines } from '../print/lines.ts';
 import { isFlooding } from '../readers/floods.ts';
+import { isUserNamespace } from '../readers/namespaces.ts';
 import { retiredCalled } from '../retired/then-and-now.ts';
 import { machinesOutside } from '../rules/control-plane/bare-machines.ts';
 import { harmlessRefusals } from '../rules/control-plane/denied.ts';
@@ -196,11 +198,17 @@ function* problemsIn(
   const { question, faults, unfinished, doubt, stop } = yield* survey(world, context, first);
   const print = (found: Finding) =>
     linesOf(toldApart(found, isOpening(opening, found) ? first.flat() : [...first.flat(), ...faults]), words, 0);
-  const shown = distinct(faults, MAX_FINDINGS).filter((each) =>
-    leavesOf(each).some((one) => !knownLeaves.includes(one)),
-  );
+  const withOwnRoot = distinct(faults, MAX_FINDINGS);
+  const hidden = faults.filter((each) => !withOwnRoot.includes(each) && !isOfSystem(each));
+  const shown = withOwnRoot
+    .filter((each) => leavesOf(each).some((one) => !knownLeaves.includes(one)))
+    .map((each) => withFellowSufferers(each, hidden));
   yield* judged(question, opening, { faults: shown, unfinished, doubt, stop }, print);
   return unfinished.length > 0 || shown.some(({ isRemark }) => isRemark !== true);
+}
+
+function isOfSystem({ subject }: Finding): boolean {
+  return subject?.type === 'object' && !isUserNamespace(subject.namespace ?? '');
 }
 
 /** Names the namespace if an object of the same name in another one has a fault too. */

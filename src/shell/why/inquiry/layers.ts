@@ -4,8 +4,9 @@ import { customObjects, objectsOf } from '../../../sim/cluster/observe/objects.t
 import type { Findings } from '../../../sim/diagnosis/finding.ts';
 import type { KubeObject, Pod, Service } from '../../../sim/k8s/api/types.ts';
 import { DIAGNOSES } from '../core/addon-rules.ts';
-import { type Finding, finding, type Investigation, machinesOf, withRetired } from '../core/finding.ts';
+import { defined, type Finding, finding, type Investigation, machinesOf, withRetired } from '../core/finding.ts';
 import { refTo } from '../core/object-refs.ts';
+import { downFirst } from '../core/outages.ts';
 import type { Inquiry } from '../core/question.ts';
 import { withoutFloods } from '../readers/floods.ts';
 import { isAddonNamespace, isSystemNamespace, isUserNamespace } from '../readers/namespaces.ts';
@@ -119,7 +120,7 @@ function whyIgnored(context: Investigation, object: KubeObject): Finding | undef
   return input && withRetired(finding({ kind: 'usesRetired', subject: refTo(context, object) }, input), ignored);
 }
 
-/** The user's objects come first, then the nodes, then kube-system. */
+/** The user's objects come first, beginning with those that are down; then the nodes, then kube-system. */
 function whyObjects(context: Investigation): readonly (Finding | undefined)[] {
   const objects = [
     ...KINDS_BY_VISIBILITY.flatMap((kind) => objectsOf(context.state, kind)).filter(
@@ -138,7 +139,7 @@ function whyObjects(context: Investigation): readonly (Finding | undefined)[] {
       })
       .filter((found) => found?.isRemark !== true);
   return [
-    ...investigateAll((object) => !isSystemObject(object)),
+    ...downFirst(defined(investigateAll((object) => !isSystemObject(object)))),
     // Also machines without a Node object.
     ...machinesOf(context)
       .filter((host) => isNode(host) && componentsOn(context, host).includes('kubelet'))

@@ -4,6 +4,7 @@ import type { Diagnosis, DiagnosisContext, ProcessWith } from '../../diagnosis/d
 import { type Finding, finding } from '../../diagnosis/finding.ts';
 import { objectRef } from '../../diagnosis/refs.ts';
 import type { Ingress, KubeObject, Service } from '../../k8s/api/types.ts';
+import { whyNoEntryPoint, whyNoRouter } from './diagnose-ports.ts';
 import { isOwnIngress } from './ingress-routers.ts';
 import type { Traefik } from './traefik.machine.ts';
 import { english } from './words-en.ts';
@@ -14,9 +15,10 @@ const TLS_ANNOTATION = 'traefik.ingress.kubernetes.io/router.tls';
 export const traefikDiagnosis: Diagnosis = {
   words: { en: english, es: spanish },
   resources: ['ingressroutes'],
-  routeController: { name: 'traefik.io/ingress-controller', serving },
+  routeController: { name: 'traefik.io/ingress-controller', serving, whyNoRouter },
   whyObject(context, object) {
     if (object.kind === 'Ingress') return whyIngress(context, object as Ingress);
+    if (object.kind === 'Gateway') return whyNoEntryPoint(context, object);
     if (object.kind !== 'IngressRoute') return undefined;
     return context.whyBackends(object) ?? whyNoMiddleware(context, object);
   },

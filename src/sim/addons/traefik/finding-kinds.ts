@@ -4,6 +4,13 @@ import type { Ref } from '../../diagnosis/refs.ts';
 export interface TraefikKinds {
   plainRouter: { subject: Ref; annotation: string };
   noMiddleware: { subject: Ref; middleware: Ref };
+  otherListener: { subject: Ref; route: Ref; listener: string; port: number; called: number };
+  otherEntryPoint: { subject: Ref; entryPoint: string; port: number; called: number };
+  otherScheme: { subject: Ref; isTls: boolean };
+  asksMore: { subject: Ref; conditions: string; isOfListener: boolean };
+  portPublished: { subject: Ref; port: number; isTls: boolean };
+  portUnpublished: { port: number };
+  noEntryPoint: { subject: Ref; listener: string; port: number; usable: string; isOfService: boolean };
   aliasRefused: { subject: Ref; service: Ref };
 }
 

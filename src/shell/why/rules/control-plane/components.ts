@@ -52,7 +52,6 @@ import {
 import { clientError, clientOf } from '../../readers/clients.ts';
 import { errorIn, lastLine, lastWordsOf } from '../../readers/log-lines.ts';
 import { type Retired, retiredFlags } from '../../retired/then-and-now.ts';
-import { whoTakesMemory } from '../memory/memory.ts';
 import { whyNoPlugin } from '../network/pod-network.ts';
 import { whyFirewallOnWay } from '../network/test-packets.ts';
 import { aboutLeft, whyNotJoined } from './bare-machines.ts';
@@ -60,6 +59,7 @@ import { whyUninitialized } from './cloud.ts';
 import { whyDenied } from './denied.ts';
 import { whyLostLog, whyOtherCluster } from './etcd-data.ts';
 import { whyOtherName } from './identities.ts';
+import { whyPressure } from './pressure.ts';
 import { MANIFESTS, whyNeverRan, whyNotMounted, whyOtherDirectory, whyTwoManifests } from './static-pods.ts';
 import { whyNoCertificate, whyNoLease } from './waiting.ts';
 
@@ -127,24 +127,6 @@ function whyWrongAddress(context: Investigation, host: string, { metadata, statu
       { kind: 'wrongAddress', subject: machineRef(metadata.name), address: reported.join(', '), own: own ?? '' },
       input,
     )
-  );
-}
-
-const LARGE_FILE_BYTES = 2 ** 30;
-
-/** The node evicts pods, because it runs out of disk, memory or processes. */
-function whyPressure(context: Investigation, name: string, node: Node | undefined): Finding | undefined {
-  const pressure = node?.status?.conditions?.find(({ type, status }) => type.endsWith('Pressure') && status === 'True');
-  if (pressure === undefined) return undefined;
-  const files = context.state.hosts.get(name)?.files;
-  const isLarge = (path: string) => (files?.get(path)?.size ?? 0) >= LARGE_FILE_BYTES;
-  return finding(
-    { kind: 'nodePressure', subject: machineRef(name), error: pressure.message ?? pressure.type },
-    ...(pressure.type === 'MemoryPressure' ? whoTakesMemory(context, name) : []),
-    latest(
-      lastMachineFault(context, name),
-      lastChangeToFile(context, name, (path) => isLarge(path) || isKubeletConfigFile(path)),
-    ),
   );
 }
 

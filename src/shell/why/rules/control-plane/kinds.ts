@@ -54,7 +54,8 @@ export interface ControlPlaneKinds {
   diskFull: { subject: Ref };
   mountFull: { subject: Ref; directory: string };
   diskSlow: { subject: Ref; ms: number };
-  nodePressure: { subject: Ref; error: string };
+  /** `lingerSeconds` is set once the shortage has ended. */
+  nodePressure: { subject: Ref; error: string; condition: string; lingerSeconds: number | undefined };
   certificateExpired: { subject: Ref; path: string };
   wrongKey: { subject: Ref; certificate: string; key: string };
   componentGone: { subject: Ref };

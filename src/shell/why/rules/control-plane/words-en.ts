@@ -61,7 +61,10 @@ export const controlPlaneEnglish: Sentences<ControlPlaneKinds> = {
   diskFull: ({ subject }) => `The disk of ${subject} is full.`,
   mountFull: ({ subject, directory }) => `The disk mounted at ${directory} on ${subject} is full.`,
   diskSlow: ({ subject, ms }) => `The disk of ${subject} needs ${ms} ms for each write.`,
-  nodePressure: ({ subject, error }) => `${subject} is short of resources: ${error}`,
+  nodePressure: ({ subject, error, condition, lingerSeconds }) =>
+    lingerSeconds === undefined
+      ? `${subject} is short of resources: ${error}`
+      : `${subject} still reports ${condition}. The shortage is over, but the condition and its taint stay for ${lingerSeconds} s after it (evictionPressureTransitionPeriod).`,
   certificateExpired: ({ subject, path }) => `The certificate in ${path} on ${subject} has expired.`,
   wrongKey: ({ subject, certificate, key }) =>
     `The certificate in ${certificate} on ${subject} does not belong to the key in ${key}.`,

@@ -62,7 +62,10 @@ export const controlPlaneSpanish: Sentences<ControlPlaneKinds> = {
   diskFull: ({ subject }) => `El disco de ${subject} está lleno.`,
   mountFull: ({ subject, directory }) => `El disco montado en ${directory} de ${subject} está lleno.`,
   diskSlow: ({ subject, ms }) => `El disco de ${subject} tarda ${ms} ms en cada escritura.`,
-  nodePressure: ({ subject, error }) => `A ${subject} le faltan recursos: ${error}`,
+  nodePressure: ({ subject, error, condition, lingerSeconds }) =>
+    lingerSeconds === undefined
+      ? `A ${subject} le faltan recursos: ${error}`
+      : `${subject} todavía indica ${condition}. La escasez terminó, pero la condición y su taint duran ${lingerSeconds} s más (evictionPressureTransitionPeriod).`,
   certificateExpired: ({ subject, path }) => `El certificado de ${path} en ${subject} ha caducado.`,
   wrongKey: ({ subject, certificate, key }) =>
     `El certificado de ${certificate} en ${subject} no corresponde a la clave de ${key}.`,

@@ -4,6 +4,8 @@ import type { Ref } from '../../../../sim/diagnosis/refs.ts';
 export interface MemoryKinds {
   outOfMemory: { subject: Ref; victim: Ref };
   belowOwnLimit: { container: string; limit: string };
+  wasEvicted: { pod: string };
+  tookMemory: { pod: string; owner: Ref | undefined; used: string; total: string };
   takesMemory: {
     subject: Ref;
     namespace: string | undefined;

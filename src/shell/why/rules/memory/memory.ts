@@ -7,7 +7,7 @@ import type { ContainerStatus, Pod } from '../../../../sim/k8s/api/types.ts';
 import { memoryOfHost } from '../../../../sim/linux/cgroups/usage.ts';
 import { type Finding, finding, type Investigation, machineOfNode, processOf, remark } from '../../core/finding.ts';
 import { refTo } from '../../core/object-refs.ts';
-import { aboutTaker, type Taker, takersOf } from './takers.ts';
+import { aboutTaker, deletedPods, deletedTakers, type Taker, takersOf } from './takers.ts';
 
 /** @returns undefined unless the kernel has ended the container's last run, and not at a limit of the container or its pod */
 export function whyKilledForNode(context: Investigation, pod: Pod, status?: ContainerStatus): Finding | undefined {
@@ -33,18 +33,32 @@ export function whyKilledForNode(context: Investigation, pod: Pod, status?: Cont
 
 /** The causes of MemoryPressure, which outlasts the shortage by some minutes. Past takers are only remarks. */
 export function whoTakesMemory(context: Investigation, host: string): readonly Finding[] {
-  if (isLow(context, host)) return takersNow(context, host).map((taker) => aboutTaker(context, host, taker));
-  const takers = takersOf(context, host, shortagesOn(context, host).at(-1)?.usage ?? new Map());
-  return takers.map((taker) => ({ ...aboutTaker(context, host, taker), because: [], isRemark: true }));
+  if (isLow(context, host, 'memory')) return takersNow(context, host).map((taker) => aboutTaker(context, host, taker));
+  const last = shortagesOn(context, host).at(-1);
+  if (last === undefined) return [];
+  const takers = takersOf(context, host, last.usage).map((taker) => aboutTaker(context, host, taker));
+  return [
+    ...deletedVictim(context, last),
+    ...takers.map((taker) => ({ ...taker, because: [], isRemark: true })),
+    ...deletedTakers(context, host, last.usage),
+  ];
+}
+
+/** StatefulSets and DaemonSets delete an evicted pod at once, so no status tells of the eviction. */
+function deletedVictim(context: Investigation, { podUid, container }: MemoryShortage): readonly Finding[] {
+  const pod = container === undefined ? deletedPods(context).find(({ uid }) => uid === podUid) : undefined;
+  return pod === undefined ? [] : [remark({ kind: 'wasEvicted', pod: pod.name })];
 }
 
 /** The causes of an eviction for lack of memory. */
 export function whoTookMemory(context: Investigation, pod: Pod): readonly Finding[] {
   const host = machineOfNode(context, pod.spec.nodeName);
   const shortage = evictionOf(context, pod);
-  return (shortage ? takersOf(context, host, shortage.usage) : []).map((taker) =>
-    aboutTaker(context, host, taker, pod),
-  );
+  if (shortage === undefined) return [];
+  return [
+    ...takersOf(context, host, shortage.usage).map((taker) => aboutTaker(context, host, taker, pod)),
+    ...deletedTakers(context, host, shortage.usage),
+  ];
 }
 
 /** Whether an evicted pod has filled its node all alone, so that its replacement will do the same. */
@@ -60,11 +74,15 @@ const MOST = 0.85;
 
 /** Whether a machine is short of memory, or has been since its boot. */
 export function wasShort(context: Investigation, host: string): boolean {
-  return shortagesOn(context, host).length > 0 || isLow(context, host);
+  return shortagesOn(context, host).length > 0 || isLow(context, host, 'memory');
 }
 
-function isLow(context: Investigation, host: string): boolean {
-  return (processOf(context, host, 'kubelet')?.memory.thresholdsMet.size ?? 0) > 0;
+/** Whether one of the kubelet's eviction thresholds is met now. */
+export function isLow(context: Investigation, host: string, resource: 'memory' | 'ephemeral-storage'): boolean {
+  const kubelet = processOf(context, host, 'kubelet')?.memory;
+  return [...(kubelet?.thresholdsMet.keys() ?? [])].some(
+    (index) => kubelet?.config?.thresholds[index]?.resource === resource,
+  );
 }
 
 function shortagesOn({ state }: Investigation, host: string): readonly MemoryShortage[] {

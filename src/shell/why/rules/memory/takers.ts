@@ -1,13 +1,16 @@
 /** Finds the workloads that have taken the memory of a node. */
 
 import { uidOnNode } from '../../../../sim/cluster/observe/close-ups/node-pods.ts';
+import { podDeletionsOf } from '../../../../sim/cluster/observe/deletions.ts';
 import { objectsOf } from '../../../../sim/cluster/observe/objects.ts';
+import { objectRef } from '../../../../sim/diagnosis/refs.ts';
 import { podLimits, podRequests } from '../../../../sim/k8s/api/pods/pod-resources.ts';
 import { formatBytes } from '../../../../sim/k8s/api/quantity.ts';
 import type { KubeObject, Pod } from '../../../../sim/k8s/api/types.ts';
+import type { DeletedObject } from '../../../../sim/kernel/deletions.ts';
 import { totalMemoryBytes } from '../../../../sim/linux/cgroups/usage.ts';
-import { type Finding, finding, type Investigation } from '../../core/finding.ts';
-import { refTo } from '../../core/object-refs.ts';
+import { type Finding, finding, type Investigation, remark } from '../../core/finding.ts';
+import { objectOf, refTo } from '../../core/object-refs.ts';
 import { lastChangeToOwner, topOwnerOf } from '../../readers/owners.ts';
 
 export interface Taker {
@@ -59,6 +62,39 @@ export function aboutTaker(context: Investigation, host: string, taker: Taker, s
     },
     lastChangeToOwner(context, owner),
   );
+}
+
+/** The pods whose objects no longer exist. */
+export function deletedPods({ state }: Investigation): readonly DeletedObject[] {
+  return [...podDeletionsOf(state).values()].filter(({ end }) => end !== undefined).map(({ object }) => object);
+}
+
+/**
+ * Remarks on the deleted pods that used much memory. They are no causes, because their deletion may have been the cure.
+ * @param usage  bytes by the pod's UID
+ */
+export function deletedTakers(
+  context: Investigation,
+  host: string,
+  usage: ReadonlyMap<string, number>,
+): readonly Finding[] {
+  const totalBytes = sizeOf(context, host);
+  const bytesOf = ({ uid }: DeletedObject) => usage.get(uid) ?? 0;
+  return deletedPods(context)
+    .filter((pod) => bytesOf(pod) >= NOTABLE_SHARE * totalBytes)
+    .sort((a, b) => bytesOf(b) - bytesOf(a))
+    .slice(0, MAX_TAKERS)
+    .map((pod) => {
+      const controller = pod.owners.find(({ isController }) => isController);
+      const owner = controller && objectOf(context.state, objectRef(controller.kind, pod.namespace, controller.name));
+      return remark({
+        kind: 'tookMemory',
+        pod: pod.name,
+        owner: owner && refTo(context, topOwnerOf(context, owner)),
+        used: roughly(bytesOf(pod)),
+        total: roughly(totalBytes),
+      });
+    });
 }
 
 /** A pod has no limit if one of its containers has none. */

@@ -4,6 +4,7 @@ import type { Asked, Place, Way } from '../../../../sim/cluster/observe/requests
 import type { Ingress, KubeObject } from '../../../../sim/k8s/api/types.ts';
 import { editDistance } from '../../../../sim/lib/edit-distance.ts';
 import { SECOND } from '../../../../sim/lib/units.ts';
+import { askAddons } from '../../core/addon-rules.ts';
 import { deepest } from '../../core/deepest.ts';
 import { type Finding, finding, type Investigation, remark, type Statement } from '../../core/finding.ts';
 import { refTo } from '../../core/object-refs.ts';
@@ -27,7 +28,7 @@ export function whyBadAnswer(
   const { asked, answer } = way;
   const pod = podOf(context, server);
   const chosen = routeOf(context, way);
-  if (way.route !== undefined && chosen === undefined && 'path' in asked) return whyNoRoute(context, asked);
+  if (way.route !== undefined && chosen === undefined && 'path' in asked) return whyNoRoute(context, way, asked);
   if (chosen !== undefined) return context.examine(context, chosen) ?? refusedByRoute(context, way, chosen);
   const route = parent && routeOf(context, parent);
   const misunderstood = whyOtherProtocol(context, way, server, route);
@@ -146,7 +147,7 @@ function rulesOf(context: Investigation): readonly Rule[] {
 }
 
 /** The rule that comes nearest to a request which no route has taken, and how it differs. */
-function whyNoRoute(context: Investigation, asked: Extract<Asked, { readonly path: string }>): Finding {
+function whyNoRoute(context: Investigation, way: Way, asked: Extract<Asked, { readonly path: string }>): Finding {
   const [host, [path = '']] = [asked.host.replace(/:\d+$/, ''), asked.path.split('?')];
   const hasHost = (rule: Rule) => coversHost(rule.host, asked.host);
   const hasPath = (rule: Rule) =>
@@ -155,11 +156,16 @@ function whyNoRoute(context: Investigation, asked: Extract<Asked, { readonly pat
     (hasHost(rule) ? 0 : 1_000 + editDistance(host, rule.host)) +
     (hasPath(rule) ? 0 : 1 + editDistance(path, rule.path) / 100);
   const [nearest] = rulesOf(context).toSorted((a, b) => distance(a) - distance(b) || b.path.length - a.path.length);
+  const ofProxy = (route?: KubeObject) =>
+    askAddons(({ routeController }) => routeController?.whyNoRouter?.(context, way, route));
   if (nearest === undefined)
-    return shownBy('kubectl get ingresses -A', finding({ kind: 'noRoutes', target: `${host}${path}` }));
+    return ofProxy() ?? shownBy('kubectl get ingresses -A', finding({ kind: 'noRoutes', target: `${host}${path}` }));
   const { object } = nearest;
   const unserved = hasHost(nearest) ? context.examine(context, partFor(object, asked, nearest.path)) : undefined;
   if (unserved !== undefined && hasPath(nearest)) return unserved;
+  // An add-on's own kind of route may have the host.
+  const known = hasHost(nearest) ? hasPath(nearest) && ofProxy(object) : ofProxy();
+  if (known) return known;
   const subject = refTo(context, object);
   const ofPath: Statement = hasPath(nearest)
     ? { kind: 'routeNotUsed', subject }

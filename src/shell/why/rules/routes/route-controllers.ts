@@ -110,7 +110,8 @@ export function whyGateway(context: Investigation, gateway: KubeObject): Finding
       latest(lastChangeToOwner(context, own), lastChangeToOwner(context, gateway)),
     );
   }
-  if (own !== undefined) return whyNotAccepted(context, own) ?? whyNotAccepted(context, gateway);
+  if (own !== undefined)
+    return whyNotAccepted(context, own) ?? whyNotAccepted(context, gateway, askAddonsAbout(context, gateway));
   return finding(
     { kind: 'routeToNowhere', subject, target: objectRef('GatewayClass', undefined, name), port: undefined },
     latest(

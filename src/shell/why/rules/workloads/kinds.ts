@@ -8,6 +8,14 @@ export interface WorkloadsKinds {
   podUnseen: { subject: Ref };
   otherScheduler: { subject: Ref; scheduler: string };
   podOnLostNode: { subject: Ref; node: string };
+  waitsForEnd: { subject: Ref; node: string };
+  outOfService: { node: string };
+  needsItsNode: { node: string };
+  nobodyReplaces: NoEvidence;
+  staysTerminating: { node: string };
+  /** Without `seconds`, for ever. */
+  toleratesLoss: { taint: string; seconds: number | undefined };
+  alsoLackPods: { workloads: readonly Ref[]; more: number };
   isGoing: { subject: Ref; finalizers: string };
   podGoing: { subject: Ref; finalizers: string };
   podWaits: { subject: Ref; reason: string; error: string };

@@ -16,6 +16,7 @@ import { whyComponent, whyNode } from '../control-plane/components.ts';
 import { whoTookMemory } from '../memory/memory.ts';
 import { whyNoWorkers } from './confinement.ts';
 import { whyEnded, whyInitRuns, whyUnready } from './failing.ts';
+import { aboutReplacement } from './lost-nodes.ts';
 import { whyNotStarted } from './not-started.ts';
 import { withOddities } from './oddities.ts';
 import { whyRejected } from './placement.ts';
@@ -45,7 +46,12 @@ function whyNotWorking(context: Investigation, pod: Pod): Finding | undefined {
       lastChangeToOwner(context, pod),
     );
   const lost = whyComponent(context, machineOfNode(context, node), 'kubelet');
-  if (lost !== undefined) return finding({ kind: 'podOnLostNode', subject, node }, whyNode(context, node) ?? lost);
+  if (lost !== undefined)
+    return finding(
+      { kind: 'podOnLostNode', subject, node },
+      whyNode(context, node) ?? lost,
+      ...aboutReplacement(context, pod),
+    );
   const finalizers = pod.metadata.finalizers ?? [];
   if (pod.metadata.deletionTimestamp !== undefined && finalizers.length > 0)
     return finding({ kind: 'podGoing', subject, finalizers: finalizers.join(', ') }, lastChangeToOwner(context, pod));

@@ -9,6 +9,20 @@ export const workloadsEnglish: Sentences<WorkloadsKinds> = {
   otherScheduler: ({ subject, scheduler }) =>
     `${subject} waits for a scheduler called ${scheduler}; no scheduler of that name runs.`,
   podOnLostNode: ({ subject, node }) => `${subject} is on ${node}, whose kubelet does not work.`,
+  waitsForEnd: ({ subject, node }) =>
+    `${subject} replaces this pod only when it has ended, and only the kubelet of ${node} can confirm that. Waiting does not help.`,
+  outOfService: ({ node }) =>
+    `Bring ${node} back. Or, once you are sure that it is switched off, mark it as out of service.`,
+  needsItsNode: ({ node }) => `Bring ${node} back: no node that works can use the pod's volume.`,
+  nobodyReplaces: 'The pod has no controller, so nothing replaces it.',
+  staysTerminating: ({ node }) =>
+    `The pod no longer counts as a replica. It stays Terminating until ${node} is back or deleted.`,
+  toleratesLoss: ({ taint, seconds }) =>
+    seconds === undefined
+      ? `The pod tolerates ${taint} without tolerationSeconds, so it is never evicted or replaced.`
+      : `The pod tolerates ${taint} for ${seconds} s. After that it is evicted and replaced.`,
+  alsoLackPods: ({ workloads, more }) =>
+    `Also short of ready pods, for the same reason: ${workloads.join(', ')}${more > 0 ? ` and ${more} more` : ''}.`,
   isGoing: ({ subject, finalizers }) => `${subject} is being deleted, but waits for its finalizers: ${finalizers}`,
   podGoing: ({ subject, finalizers }) =>
     `${subject} is being deleted, but waits${finalizers && ': '}${finalizers || '.'}`,

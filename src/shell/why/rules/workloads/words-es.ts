@@ -9,6 +9,20 @@ export const workloadsSpanish: Sentences<WorkloadsKinds> = {
   otherScheduler: ({ subject, scheduler }) =>
     `${subject} espera a un scheduler llamado ${scheduler}; no hay ninguno con ese nombre.`,
   podOnLostNode: ({ subject, node }) => `${subject} está en ${node}, cuyo kubelet no funciona.`,
+  waitsForEnd: ({ subject, node }) =>
+    `${subject} solo reemplaza este pod cuando haya terminado, y solo el kubelet de ${node} puede confirmarlo. Esperar no sirve.`,
+  outOfService: ({ node }) =>
+    `Recupera ${node}. O, cuando sepas con certeza que está apagado, márcalo como fuera de servicio.`,
+  needsItsNode: ({ node }) => `Recupera ${node}: ningún nodo que funcione puede usar el volumen del pod.`,
+  nobodyReplaces: 'El pod no tiene controlador, así que nada lo reemplaza.',
+  staysTerminating: ({ node }) =>
+    `El pod ya no cuenta como réplica. Sigue en Terminating hasta que ${node} vuelva o se elimine.`,
+  toleratesLoss: ({ taint, seconds }) =>
+    seconds === undefined
+      ? `El pod tolera ${taint} sin tolerationSeconds, así que nunca se desaloja ni se reemplaza.`
+      : `El pod tolera ${taint} durante ${seconds} s. Después se desaloja y se reemplaza.`,
+  alsoLackPods: ({ workloads, more }) =>
+    `Por la misma razón, también faltan pods listos en ${workloads.join(', ')}${more > 0 ? ` y ${more} más` : ''}.`,
   isGoing: ({ subject, finalizers }) => `${subject} se está borrando, pero espera a sus finalizers: ${finalizers}`,
   podGoing: ({ subject, finalizers }) =>
     `${subject} se está borrando, pero espera${finalizers && ': '}${finalizers || '.'}`,

@@ -13,6 +13,7 @@ import {
   isFailingPod,
   isOtherWork,
   isSameProblem,
+  isShortage,
   type Look,
   longestRunUs,
   progressOf,
@@ -116,7 +117,8 @@ function isSlowWork({ sightings, advancedUs }: Track, context: Investigation): b
   const lastUs = sightings.at(-1)?.afterUs ?? 0;
   const late = sightings.filter(({ afterUs }) => afterUs >= lastUs / 2).map(({ found }) => problemsOf(found));
   const [first = [], last = []] = [late[0], late.at(-1)];
-  if (lastUs < MIN_QUIET_US || late.flat().some((each) => isFlooding(each) || awaitsRetry(context, each))) return false;
+  const hasFailed = (found: Finding) => isFlooding(found) || isShortage(found) || awaitsRetry(context, found);
+  if (lastUs < MIN_QUIET_US || late.flat().some(hasFailed)) return false;
   const isTimed = (found: Finding) => problemsOf(found).some((each) => TIMER.has(each.kind));
   const leaves = last.filter((each) => causesOf(each).every(({ atUs }) => atUs !== undefined));
   const stays = (found: Finding) => kindOf(found.subject) === 'Pod' && first.some((each) => isSameProblem(each, found));

@@ -20,7 +20,7 @@ import type { Question, Verdict, Work } from '../../core/question.ts';
 import { groupOf, topicOf, topicsOf } from '../../core/topics.ts';
 import { type Course, coursesOf } from './course.ts';
 import type { Goal } from './kinds.ts';
-import { haveOneSubject, isEvicted, isExaminable, isPart, isSameProblem } from './sightings.ts';
+import { haveOneSubject, isEvicted, isExaminable, isPart, isSameProblem, isShortage } from './sightings.ts';
 import { awaitsRetry, hasKnownEnd, PROGRESS } from './waits.ts';
 
 /** @param all  what the question's inquiry finds in the present */
@@ -223,6 +223,7 @@ function remarkOn(context: Investigation, symptom: Finding, seconds: number, isS
   const details = [
     outlook.subject === undefined ? symptom : undefined,
     problemsOf(symptom).findLast(({ kind }) => PROGRESS.has(kind)),
+    ...problemsOf(symptom).filter(isShortage),
   ];
   return {
     ...remark(outlook),
@@ -230,11 +231,13 @@ function remarkOn(context: Investigation, symptom: Finding, seconds: number, isS
   };
 }
 
-/** Of the causes of what passes, only the pods that took a node's memory are worth telling. */
+const OF_MEMORY = new Set<Kind>(['takesMemory', 'tookMemory', 'wasEvicted']);
+
+/** Of the causes of what passes, only those of a node's lack of memory are worth telling. */
 function asDetail(found: Finding): Finding {
   return {
     ...found,
-    because: found.because.filter(({ kind }) => kind === 'takesMemory').map(asDetail),
+    because: found.because.filter(({ kind }) => OF_MEMORY.has(kind)).map(asDetail),
     isRemark: true,
   };
 }

@@ -137,6 +137,11 @@ export function isEvicted(found: Finding): boolean {
   return isKind(found, 'podWaits') && found.reason === 'Evicted';
 }
 
+/** Whether it tells that a node has run out of memory or disk. */
+export function isShortage(found: Finding): boolean {
+  return found.kind === 'nodePressure' || found.kind === 'outOfMemory' || isEvicted(found);
+}
+
 /**
  * Whether a symptom came back only while further pods started, and these have turned out well: the next run of a CronJob, for example.
  * @param earlier  `namespace/name` of the pods that were there before it came back

@@ -65,6 +65,7 @@ export interface EvidenceKinds {
   nobodyHas: { objectKind: string; label: string };
   taintStops: { subject: Ref; taint: string; tolerations: string };
   mostRoom: { resource: string; wanted: string; node: Ref; free: string; all: string };
+  cannotPreempt: { node: Ref; priority: number };
   neighbours: { field: string; selector: string; places: string; nodes: number };
   oneWord: { word: string };
   onlyFirstWord: { script: string };
@@ -79,6 +80,9 @@ export interface EvidenceKinds {
   notRunYet: { schedule: string; zone: string };
   leavesOut: { nodes: string };
   usesOfRequest: { subject: Ref; resource: string; used: string; percent: number; goal: number };
+  usesAmount: { subject: Ref; resource: string; used: string; goal: string };
+  needsReplicas: { replicas: number };
+  morePodsUseless: { resource: string; isRequest: boolean; enough: string };
   scalesBetween: { replicas: number; min: number; max: number };
   waitsToScaleDown: NoEvidence;
   surgesFirst: NoEvidence;

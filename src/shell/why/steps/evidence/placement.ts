@@ -33,7 +33,41 @@ export function aboutPlacement(context: Investigation, object: KubeObject, messa
     ]),
     ...(message.includes('Too many pods') ? aboutPodLimit(context, open) : []),
     ...(/pod (anti-)?affinity|topology spread/.test(message) ? aboutNeighbours(context, object, spec, open) : []),
+    ...aboutPriority(context, object, open, message.includes('Too many pods') ? [...resources, 'pods'] : resources),
   ];
+}
+
+/** The value of system-cluster-critical, the lower of the two built-in classes. */
+const CRITICAL_PRIORITY = 2_000_000_000;
+
+/**
+ * A DaemonSet's pod has only one node, while the pods that fill that node may have others.
+ * @param lacking  the resources that the scheduler has missed
+ */
+function aboutPriority(
+  context: Investigation,
+  pod: KubeObject,
+  [node]: readonly Node[],
+  lacking: readonly string[],
+): readonly Finding[] {
+  if (node === undefined || lacking.length === 0 || pod.metadata.ownerReferences?.[0]?.kind !== 'DaemonSet') return [];
+  const own = podSpecOf(pod);
+  const critical = context
+    .objects<Pod>('pods')
+    .filter((each) => each.spec.nodeName === node.metadata.name && !isOver(each))
+    .map(({ spec }) => spec)
+    .filter(({ priority }) => (priority ?? 0) >= CRITICAL_PRIORITY);
+  const wouldFit = (resource: string) => {
+    const amounts = [own, ...critical].map((spec) => (resource === 'pods' ? 1 : (podRequests(spec)[resource] ?? 0)));
+    return amounts.reduce((sum, amount) => sum + amount) <= allocatableOf(node, resource);
+  };
+  const priority = own.priority ?? 0;
+  if (priority >= CRITICAL_PRIORITY || !lacking.every(wouldFit)) return [];
+  return [fact('kubectl get priorityclasses', { kind: 'cannotPreempt', node: refTo(context, node), priority })];
+}
+
+function allocatableOf({ status }: Node, resource: string): number {
+  return (resource === 'cpu' ? quantityMilliValue : quantityValue)(status?.allocatable?.[resource] ?? 0);
 }
 
 /** The nodes that a DaemonSet skips, and the reason for one of them. */
@@ -69,7 +103,7 @@ function aboutLabels(context: Investigation, spec: PodSpec, nodes: readonly Node
 
 function aboutPodLimit(context: Investigation, nodes: readonly Node[]): readonly Finding[] {
   const running = context.objects<Pod>('pods').filter((pod) => !isOver(pod));
-  const limitOf = ({ status }: Node) => quantityValue(status?.allocatable?.['pods'] ?? 0);
+  const limitOf = (node: Node) => allocatableOf(node, 'pods');
   const full = nodes.find(
     (node) => running.filter(({ spec }) => spec.nodeName === node.metadata.name).length >= limitOf(node),
   );
@@ -106,7 +140,7 @@ function aboutRoom(context: Investigation, spec: PodSpec, nodes: readonly Node[]
   for (const pod of context.objects<Pod>('pods').filter((each) => !isOver(each)))
     used.set(pod.spec.nodeName, (used.get(pod.spec.nodeName) ?? 0) + (podRequests(pod.spec)[resource] ?? 0));
   const rooms = nodes.map((node) => {
-    const all = (resource === 'cpu' ? quantityMilliValue : quantityValue)(node.status?.allocatable?.[resource] ?? 0);
+    const all = allocatableOf(node, resource);
     return { node, all, free: Math.max(0, all - (used.get(node.metadata.name) ?? 0)) };
   });
   const [most] = rooms.sort((a, b) => b.free - a.free);

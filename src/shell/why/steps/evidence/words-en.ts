@@ -97,6 +97,8 @@ export const evidenceEnglish: Sentences<EvidenceKinds> = {
     `${subject} has the taint ${taint}; the pod ${tolerations === '' ? 'has no toleration for it' : `tolerates ${tolerations}`}.`,
   mostRoom: ({ resource, wanted, node, free, all }) =>
     `The pod requests ${wanted} of ${resource}; ${node} has the most left: ${free} of ${all}.`,
+  cannotPreempt: ({ node, priority }) =>
+    `This pod of a DaemonSet can run only on ${node}, and its priority (${priority}) preempts no pod there. A higher priorityClassName, such as system-node-critical, makes room; the preempted pods then need another node.`,
   neighbours: ({ field, selector, places, nodes }) =>
     `Its ${field} is about pods with ${selector}; ${places === '' ? 'no node has one' : `they are on ${places}`} (usable nodes: ${nodes}).`,
   oneWord: ({ word }) => `“${shorten(word)}” is passed as one word. Give each argument its own list item.`,
@@ -119,6 +121,17 @@ export const evidenceEnglish: Sentences<EvidenceKinds> = {
   leavesOut: ({ nodes }) => `It starts no pod on ${nodes}.`,
   usesOfRequest: ({ subject, resource, used, percent, goal }) =>
     `A pod of ${subject} uses ${used} of ${resource} on average: ${percent} % of its request. The target is ${goal} %.`,
+  usesAmount: ({ subject, resource, used, goal }) =>
+    `A pod of ${subject} uses ${used} of ${resource} on average. The target is ${goal}.`,
+  needsReplicas: ({ replicas }) =>
+    `The pods share their requests, so a higher maxReplicas helps: this load needs at least ${replicas} pods.`,
+  morePodsUseless: ({ resource, isRequest, enough }) => {
+    const reason =
+      resource === 'cpu'
+        ? 'these pods use that CPU without serving requests'
+        : 'more pods do not lower the memory that each one holds';
+    return `A higher maxReplicas does not help: ${reason}. The ${isRequest ? 'request' : 'target'} is too low for that use; raise it to ${enough} or more.`;
+  },
   scalesBetween: ({ replicas, min, max }) => `Replicas: ${replicas} (minReplicas: ${min}, maxReplicas: ${max}).`,
   waitsToScaleDown: 'It scales down only after its stabilization window (5 minutes by default).',
   surgesFirst: 'The rolling update adds a pod before it removes one (maxSurge), and the quota has no room for both.',

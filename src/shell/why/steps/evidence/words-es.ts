@@ -103,6 +103,8 @@ export const evidenceSpanish: Sentences<EvidenceKinds> = {
     `${subject} tiene el taint ${taint}; el pod ${tolerations === '' ? 'no lo tolera' : `tolera ${tolerations}`}.`,
   mostRoom: ({ resource, wanted, node, free, all }) =>
     `El pod pide ${wanted} de ${resource}; donde más queda es en ${node}: ${free} de ${all}.`,
+  cannotPreempt: ({ node, priority }) =>
+    `Este pod de un DaemonSet solo puede ir a ${node}, y su prioridad (${priority}) no desplaza a ningún pod de allí. Un priorityClassName más alto, como system-node-critical, le hace espacio; los pods desplazados necesitarán otro nodo.`,
   neighbours: ({ field, selector, places, nodes }) =>
     `Su ${field} se refiere a los pods con ${selector}; ${places === '' ? 'ningún nodo tiene uno' : `están en ${places}`} (nodos utilizables: ${nodes}).`,
   oneWord: ({ word }) =>
@@ -127,6 +129,17 @@ export const evidenceSpanish: Sentences<EvidenceKinds> = {
   leavesOut: ({ nodes }) => `No inicia ningún pod en ${nodes}.`,
   usesOfRequest: ({ subject, resource, used, percent, goal }) =>
     `Un pod de ${subject} usa en promedio ${used} de ${resource}: el ${percent} % de su request. El objetivo es ${goal} %.`,
+  usesAmount: ({ subject, resource, used, goal }) =>
+    `Un pod de ${subject} usa en promedio ${used} de ${resource}. El objetivo es ${goal}.`,
+  needsReplicas: ({ replicas }) =>
+    `Los pods se reparten las peticiones, así que subir maxReplicas ayuda: esta carga necesita al menos ${replicas} pods.`,
+  morePodsUseless: ({ resource, isRequest, enough }) => {
+    const reason =
+      resource === 'cpu'
+        ? 'estos pods usan esa CPU sin atender peticiones'
+        : 'más pods no reducen la memoria que ocupa cada uno';
+    return `Subir maxReplicas no ayuda: ${reason}. El ${isRequest ? 'request' : 'objetivo'} es muy bajo para ese uso; súbelo a ${enough} o más.`;
+  },
   scalesBetween: ({ replicas, min, max }) => `Réplicas: ${replicas} (minReplicas: ${min}, maxReplicas: ${max}).`,
   waitsToScaleDown: 'Solo reduce las réplicas tras su ventana de estabilización (5 minutos por defecto).',
   surgesFirst:

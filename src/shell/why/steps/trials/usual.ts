@@ -67,6 +67,8 @@ const USUAL: readonly (readonly [signs: readonly Sign[], place: RegExp, settings
   ],
   [[/(Liveness|Startup) probe/], /(liveness|startup)Probe$/, () => ({ initialDelaySeconds: 60 })],
   [[/deadline exceeded|timed out/], /Probe$/, () => ({ timeoutSeconds: 10 })],
+  [['cannotPreempt'], POD, (site) => withPriority(site, highestOwnClass(site))],
+  [['cannotPreempt'], POD, (site) => withPriority(site, 'system-node-critical')],
   [[/missing request for cpu/], CONTAINER, request('cpu', '100m')],
   [[/missing request for memory/], CONTAINER, request('memory', '128Mi')],
   [['hopNoRoute'], /paths\.\*$/, () => ({ pathType: 'Prefix' })],
@@ -135,6 +137,15 @@ function wantedPlace({ scope, object, pod, path, value }: Site): Settings {
   const file = [...(scope.error.match(/(?<=^|[\s"'])\/[\w./-]*\w/g) ?? []), ...paths].find(isWanted);
   if (file === undefined) return undefined;
   return keys.length === 1 ? { mountPath: file, subPath: keys[0] } : { mountPath: parentOf(file) };
+}
+
+function withPriority({ object }: Site, priorityClassName: string | undefined): Settings {
+  return object.kind === 'DaemonSet' && priorityClassName !== undefined && { priorityClassName };
+}
+
+function highestOwnClass({ scope }: Site): string | undefined {
+  const own = scope.context.objects('priorityclasses').filter(({ metadata }) => !metadata.name.startsWith('system-'));
+  return own.toSorted((a, b) => integer(b, 'value') - integer(a, 'value'))[0]?.metadata.name;
 }
 
 /** @param amount  for a container that has neither a request nor a limit */
