@@ -11,7 +11,15 @@ import { steadyRegex } from '../../../../sim/lib/regex/steady-regex.ts';
 import { lastChangeToObject } from '../../changes/past-inputs.ts';
 import { askAddonsAbout } from '../../core/addon-rules.ts';
 import { deepest } from '../../core/deepest.ts';
-import { distinct, type Finding, finding, type Investigation, once, type Statement } from '../../core/finding.ts';
+import {
+  defined,
+  distinct,
+  type Finding,
+  finding,
+  type Investigation,
+  once,
+  type Statement,
+} from '../../core/finding.ts';
 import { refTo } from '../../core/object-refs.ts';
 import { examineEach } from '../../readers/floods.ts';
 import { lastChangeToOwner } from '../../readers/owners.ts';
@@ -87,7 +95,7 @@ export function whyWorkload(context: Investigation, object: KubeObject): Finding
     const isLeaving = (pod: Pod) => pod.metadata.deletionTimestamp !== undefined || isSuperseded(context, pod, object);
     const older = new Set(current.filter(isLeaving));
     const newestFirst = [...current.filter((pod) => !older.has(pod)), ...older];
-    const causes = distinct(examineEach(newestFirst, (pod) => whyPod(context, pod)));
+    const causes = distinct(evictedFirst(defined(examineEach(newestFirst, (pod) => whyPod(context, pod)))));
     const updated = status.updatedReplicas ?? status.updatedNumberScheduled ?? 0;
     const isRollingOut = object.kind !== 'ReplicaSet' && updated < toUpdate(workload, wanted);
     const [stopping] = pods.flatMap((pod) => whyStillThere(context, pod) ?? []);
@@ -102,6 +110,12 @@ export function whyWorkload(context: Investigation, object: KubeObject): Finding
       ...(causes.length > 0 ? causes : [whyNoController(context, object.kind ?? '') ?? tooNew ?? stopping ?? input()]),
     );
   });
+}
+
+/** While a node's pressure lasts, the pod that it has evicted tells more than the successor that waits. */
+function evictedFirst(findings: readonly Finding[]): readonly Finding[] {
+  const isEvicted = ({ kind, because }: Finding) => kind === 'podWaits' && because[0]?.kind === 'nodePressure';
+  return [...findings.filter(isEvicted), ...findings.filter((each) => !isEvicted(each))];
 }
 
 /** Whether a pod is of an earlier revision of a Deployment. Its error may be one that the user has already fixed. */

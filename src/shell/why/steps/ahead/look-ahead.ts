@@ -173,8 +173,8 @@ function remarksOn(context: Investigation, courses: readonly Course[]): readonly
     const own = machineOf(context, symptom.subject) ?? symptom.subject;
     const below = problemsOf(symptom)
       .slice(1)
-      .map(({ subject }) => subject)
-      .filter(isPart);
+      .filter((each) => isPart(each.subject) || isShortage(each))
+      .flatMap(({ subject }) => subject ?? []);
     const subjects = [own === undefined ? topicOf(symptom) : keyOf(own), ...below.map(keyOf)];
     // A failure that does not recur has ended before the question.
     if (endUs === undefined || symptom.mustRecur === true) return [];
