@@ -3,7 +3,7 @@
  * on the laptop, so it enters the world as a logged input, and is saved and rewound with it.
  */
 import type { CatalogueImage } from '../apps/catalogue/registry.ts';
-import { formatImageReference, parseImageReference } from '../k8s/api/pods/image-reference.ts';
+import { parseImageReference } from '../k8s/api/pods/image-reference.ts';
 import type { OwnImages } from '../k8s/api/protocols/own-image.ts';
 import type { KernelState } from '../kernel/state.ts';
 import type { ImageRegistry } from '../linux/containerd/images.ts';
@@ -35,18 +35,14 @@ function registryWith(lines: readonly string[], images: OwnImages | undefined): 
   return {
     ...registry,
     expectsStandIns: lines.includes(EXPECTED_STAND_INS),
-    lookUpForPull: (image) => (isTagLeftOut(image, names) ? registryOf(images) : registry).lookUp(image),
+    lookUpForPull: (image) => (isOnlyLoaded(image, names) ? registryOf(images) : registry).lookUp(image),
   };
 }
 
-/** Nobody can push a name without a publisher. So once the user loads such a repository, its other tags exist nowhere. */
-function isTagLeftOut(image: string, listed: readonly string[]): boolean {
+/** Nobody can push a name without a publisher. So once the user loads such a repository, no registry has any of its tags. */
+function isOnlyLoaded(image: string, listed: readonly string[]): boolean {
   const parsed = parseImageReference(image);
   if (!parsed.ok) return false;
   const repository = `${parsed.reference.registry}/${parsed.reference.repository}`;
-  return (
-    repository.startsWith('docker.io/library/') &&
-    listed.some((name) => name.startsWith(`${repository}:`)) &&
-    !listed.includes(formatImageReference(parsed.reference))
-  );
+  return repository.startsWith('docker.io/library/') && listed.some((name) => name.startsWith(`${repository}:`));
 }

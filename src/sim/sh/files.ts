@@ -388,6 +388,7 @@ export function makeFifo(run: TaskContext, given: string, mode = 0o666 & ~run.ta
     target: '',
     modifiedMs: run.io.wallMs(),
   });
+  if (problem === undefined) run.me.fifos.set(realPath(run, path) ?? path, { text: '', opened: { read: 0, write: 0 } });
   return problem === undefined ? undefined : capitalized(problem);
 }
 

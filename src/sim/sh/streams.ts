@@ -47,6 +47,7 @@ export function openFile(run: TaskContext, given: string, how: 'read' | 'write' 
 function openFifo(run: TaskContext, path: string, how: 'read' | 'write' | 'append' | 'both'): Stream {
   let pipe = run.me.fifos.get(path);
   if (pipe === undefined) {
+    if (how !== 'both') run.io.meetLimit(`not simulated: a FIFO between two shells, in case another one opens ${path}`);
     pipe = { text: '', opened: { read: 0, write: 0 } };
     run.me.fifos.set(path, pipe);
   }

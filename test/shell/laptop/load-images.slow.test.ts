@@ -25,6 +25,12 @@ kubectl run other --image=shop:2 --image-pull-policy=Never; kubectl run early --
   );
 });
 
+test('a loaded image without a publisher cannot be pulled, so its tag latest fails', async () => {
+  const run = inFolder();
+  await run('kind load docker-image api:latest; kubectl run api --image=api:latest; sleep 25');
+  expect(await run(STATUS)).toMatch(/^api (ErrImagePull|ImagePullBackOff)$/);
+});
+
 test('kind names the nodes that lack the image, and both tools report their errors', async () => {
   const run = inFolder();
   await run('true');

@@ -131,7 +131,7 @@ const editor = (name: string): ShellCommand => ({
     if (await isDirectory(full)) return fail(io, `${name}: ${path}: Is a directory`);
     if (!(await isDirectory(parentOf(full)))) return fail(io, `${name}: ${parentOf(full)}: No such directory`);
     if (io.memory.edit === undefined)
-      return fail(io, `${name}: there is no editor here; change the file with sed -i, cat > FILE or a here-document`);
+      return notSimulated(io, `${name} without a terminal; change the file with sed -i or a here-document`);
     const file = (await io.fs.exists(full)) ? await io.fs.readFile(full) : '';
     // Like vim, it hides a byte order mark, and saves the file in the encoding that it had.
     const before = withoutByteOrderMark(file);

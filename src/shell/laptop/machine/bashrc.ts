@@ -6,8 +6,22 @@ export const ALIASES: ReadonlyMap<string, string> = new Map([['k', 'kubectl']]);
 
 /** The variables that root's ~/.bashrc exports, which bash also reads for `ssh NODE command`. */
 export function bashrcExports(gateway: Gateway, host: string): [string, string][] {
-  const text = gateway.world.kernel.state.hosts.get(host)?.files.get('/root/.bashrc')?.content ?? '';
-  return [...text.matchAll(/^export ([A-Za-z_]\w*)=(\S*)$/gm)].map(([, name = '', value = '']) => [name, value]);
+  return linesOf(gateway, host).flatMap((line) => {
+    const [, name, , value = ''] = PLAIN_EXPORT.exec(line) ?? [];
+    return name === undefined ? [] : [[name, value]];
+  });
+}
+
+/** Whether ~/.bashrc has commands that only `source` runs. */
+export function hasUnreadLines(gateway: Gateway, host: string): boolean {
+  return linesOf(gateway, host).some((line) => !/^\s*(#|$)/.test(line) && !PLAIN_EXPORT.test(line));
+}
+
+/** Its value needs no expansion. */
+const PLAIN_EXPORT = /^export ([A-Za-z_]\w*)=(?=['"]|\S*$)(['"]?)([^'"$`\\]*)\2$/;
+
+function linesOf(gateway: Gateway, host: string): readonly string[] {
+  return (gateway.world.kernel.state.hosts.get(host)?.files.get('/root/.bashrc')?.content ?? '').split('\n');
 }
 
 export function startEnvironment(gateway: Gateway, host: string, user: string): Map<string, string> {

@@ -16,7 +16,7 @@ export interface Console {
 }
 
 /** @param typed  called when the keyboard has new input */
-export function createConsole(memory: SessionMemory, typed: () => void): Console {
+export function createConsole(memory: SessionMemory, typed: () => void, meetLimit: (said: string) => void): Console {
   const keyboard = { k: 'terminal', text: '', hasEnded: false } satisfies Stream;
   /** An unfinished line of errors is kept back, because it may be the question of `read`. */
   let question = '';
@@ -42,6 +42,8 @@ export function createConsole(memory: SessionMemory, typed: () => void): Console
     const frame = frames.at(-1);
     const reading = frame?.k === 'command' && frame.tool === 'read' ? frame.state : undefined;
     if ((reading === undefined && question === '') || memory.enter === undefined) {
+      if (memory.enter !== undefined)
+        meetLimit('not simulated: typed input for this command, which got none; use a pipe or a here-document');
       answer(END);
       return;
     }

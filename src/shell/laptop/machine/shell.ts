@@ -24,7 +24,7 @@ import type { Gateway } from '../gateway/gateway.ts';
 import { INTERRUPTED } from '../terminals/ctrl-c.ts';
 import { quote } from '../text/bash-text.ts';
 import { writeClean } from '../text/clean-text.ts';
-import { ALIASES, bashrcExports, startEnvironment } from './bashrc.ts';
+import { ALIASES, bashrcExports, hasUnreadLines, startEnvironment } from './bashrc.ts';
 import { type Bridge, commandIo } from './bridge.ts';
 import { commandsOf, programsOf } from './commands.ts';
 import { createConsole } from './console.ts';
@@ -69,7 +69,11 @@ const PROMPT = Object.freeze({ k: 'prompt' } as const);
 
 export function createMachineShell(options: MachineOptions): MachineShell {
   const { gateway, host, user, podIp, memory, commands: own } = options;
-  const terminal = createConsole(memory, () => driver.changed());
+  const terminal = createConsole(
+    memory,
+    () => driver.changed(),
+    (said) => io.meetLimit(said),
+  );
   const vars = startEnvironment(gateway, host, user);
   let task = newTask(SHELL_PID, 1_000, gateway.world.now, {
     files: [terminal.keyboard, { k: 'console', to: 'stdout' }, { k: 'console', to: 'stderr' }],
@@ -342,6 +346,8 @@ export function createMachineShell(options: MachineOptions): MachineShell {
       stderr() {},
     }),
     inherit(cwd, env) {
+      if (hasUnreadLines(gateway, host))
+        io.meetLimit('not simulated: reading more than plain export lines of ~/.bashrc; run source ~/.bashrc');
       const level = env === undefined ? 1 : (Number(env.get('SHLVL')) || 1) + 1;
       const own = { USER: user, LOGNAME: user, PWD: cwd, SHLVL: String(level) };
       for (const [name, value] of [...(env ?? []), ...bashrcExports(gateway, host), ...Object.entries(own)])

@@ -8,7 +8,7 @@ import { write } from '../streams.ts';
 import { PIPEFAIL, ShellError, type ShellRun, type Task } from '../task.ts';
 import type { SimpleTool } from '../tool.ts';
 import { builtinError, builtinOptions, usageError } from './builtin-usage.ts';
-import { isOn, optionLetter, optionTable, SHOPT, setOption } from './shell-options.ts';
+import { chooseOption, isOn, optionLetter, optionTable, SHOPT, setOption } from './shell-options.ts';
 
 export const set: SimpleTool = (run, args) => {
   const { task } = run;
@@ -25,7 +25,7 @@ export const set: SimpleTool = (run, args) => {
     for (const letter of arg.slice(1)) {
       const name = letter === 'o' ? args[++at] : undefined;
       if (letter === 'o' && name === undefined) for (const one of longOptions(task)) showOption(run, one, true, !on);
-      else if (!(name === undefined ? setShortOption(task, letter, on) : setLongOption(task, name, on))) {
+      else if (!(name === undefined ? setShortOption(run, letter, on) : setLongOption(run, name, on))) {
         const option = `${arg.slice(0, 1)}${letter}`;
         if (!task.isBash)
           throw new ShellError(`illegal option ${option}${name === undefined ? '' : ` ${name}`}`, 2, 'set');
@@ -47,16 +47,17 @@ function listVariables(run: ShellRun): void {
 }
 
 /** @returns false if the option does not exist */
-export function setShortOption(task: Task, letter: string, on: boolean): boolean {
+export function setShortOption(run: ShellRun, letter: string, on: boolean): boolean {
+  const { task } = run;
   const name = optionTable(task).find(([one]) => one === letter && one !== PIPEFAIL)?.[1];
   if (name === '') task.options = task.options.replaceAll(letter, '') + (on ? letter : '');
-  else if (name !== undefined) setOption(task, name, on);
+  else if (name !== undefined) chooseOption(run, name, on);
   return name !== undefined;
 }
 
-export function setLongOption(task: Task, name: string, on: boolean): boolean {
-  if (optionLetter(task, name) === undefined) return false;
-  setOption(task, name, on);
+export function setLongOption(run: ShellRun, name: string, on: boolean): boolean {
+  if (optionLetter(run.task, name) === undefined) return false;
+  chooseOption(run, name, on);
   return true;
 }
 
@@ -86,7 +87,7 @@ export const shopt: SimpleTool = (run, args) => {
   for (const name of options.rest) {
     if (!known.includes(name))
       status = builtinError(run, `${name}: invalid ${options.has('o') ? '' : 'shell '}option name`);
-    else if (changes) setOption(task, name, options.has('s'));
+    else if (changes) chooseOption(run, name, options.has('s'));
     else {
       show(name);
       if (!isOn(task, name)) status = 1;

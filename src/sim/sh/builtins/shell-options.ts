@@ -1,5 +1,5 @@
 /** Options of `set` and `shopt`. */
-import { PIPEFAIL, type Task, withName, withoutName } from '../task.ts';
+import { PIPEFAIL, type ShellRun, type Task, withName, withoutName } from '../task.ts';
 
 /** Letters of `set` and their long names, in ash's order. */
 const ASH: readonly (readonly [letter: string, name: string])[] = [
@@ -50,6 +50,23 @@ export function isOn(task: Task, name: string): boolean {
   if (ON_BY_DEFAULT.has(name)) return !task.shopt.has(`no-${name}`);
   const letter = optionLetter(task, name);
   return letter ? task.options.includes(letter) : task.shopt.has(name);
+}
+
+/** The options that have their effect, and those that concern only the history, the line editor, completion or messages. */
+const HARMLESS: ReadonlySet<string> = new Set([
+  'allexport', 'dotglob', 'errexit', 'errtrace', 'execfail', 'expand_aliases', 'extglob', 'failglob', 'functrace', 'globskipdots',
+  'globstar', 'histexpand', 'inherit_errexit', 'lastpipe', 'localvar_inherit', 'monitor', 'nocaseglob', 'nocasematch', 'noclobber', 'noexec', 'noglob',
+  'nounset', 'nullglob', 'physical', 'pipefail', 'xpg_echo', 'xtrace',
+  'checkhash', 'checkwinsize', 'cmdhist', 'complete_fullquote', 'direxpand', 'dirspell', 'emacs', 'force_fignore', 'hashall', 'histappend', 'history',
+  'histreedit', 'histverify', 'hostcomplete', 'lithist', 'mailwarn', 'no_empty_cmd_completion', 'nolog', 'notify', 'privileged', 'progcomp',
+  'progcomp_alias', 'promptvars', 'vi',
+]); // biome-ignore format: a list of names reads best as running text
+
+/** Sets an option for the user, who gets a notice if it lacks its effect. */
+export function chooseOption(run: ShellRun, name: string, on: boolean): void {
+  if (!HARMLESS.has(name) && on !== ON_BY_DEFAULT.has(name))
+    run.io.meetLimit(`not simulated: the effect of turning the shell option ${name} ${on ? 'on' : 'off'}`);
+  setOption(run.task, name, on);
 }
 
 export function setOption(task: Task, name: string, on: boolean): void {

@@ -120,6 +120,8 @@ export const trap: SimpleTool = (run, given) => {
   if (others.length === 0 && task.isBash && trapName(run, action) === undefined) return usageError(run, 'trap');
   const hasAction = others.length > 0 && !/^\d+$/.test(action);
   return forEachTrap(run, hasAction ? others : options.rest, (name) => {
+    if (name === 'CHLD' && hasAction && action !== '-' && action !== '')
+      run.io.meetLimit('not simulated: a CHLD trap after commands in the foreground; it runs only after jobs');
     task.traps = hasAction && action !== '-' ? withEntry(task.traps, name, action) : withoutEntry(task.traps, name);
   });
 };

@@ -12,6 +12,7 @@ import { calculate } from '../expansion/values.ts';
 import { AssignmentError } from '../expansion/variables.ts';
 import type { ArithmeticExpressionNode, ConditionalExpressionNode, WordNode } from '../parse/tree.ts';
 import { type ExpansionState, type Frame, ShellError, type ShellRun } from '../task.ts';
+import { matcherOf } from '../tools/search/matcher.ts';
 import { regexOf } from '../tools/search/regex.ts';
 import { setLine } from './frames.ts';
 import { showTrace } from './trace.ts';
@@ -80,7 +81,7 @@ function matchesRegex(run: ShellRun, text: string, source: string): boolean {
   } catch (error) {
     throw error instanceof ShellError ? new InvalidRegex() : error;
   }
-  const match = regex.exec(text);
+  const match = matcherOf(regex.source, regex.flags).find(text);
   setItems(run, 'BASH_REMATCH', listOf(Array.from(match ?? [], (part) => part ?? '')));
   return match !== null;
 }

@@ -49,7 +49,7 @@ export function pushStatement(run: ShellRun, statement: StatementNode): void {
   if (background) {
     const child = fork(run, [{ ...statement, background: false }]);
     if (child === undefined) return;
-    child.files = [{ k: 'device', name: 'null' }, ...task.files.slice(1)];
+    if (!task.isBash || !hasRedirectedInput(run)) child.files = [{ k: 'device', name: 'null' }, ...task.files.slice(1)];
     if (!task.isInteractive && !task.options.includes('m')) child.isInBackground = true;
     run.me.jobs ??= new Map();
     const number = (run.me.jobs.get(task.jobs.at(-1) ?? 0)?.number ?? task.jobs.length) + 1;
@@ -131,4 +131,13 @@ export function pushWithoutRedirections(run: ShellRun, node: Exclude<CommandNode
     case 'CStyleFor':
       frames.push({ k: 'count', node, words: newExpansionState(), stage: 'begin' });
   }
+}
+
+/** In bash, a job inherits the input of a pipe or a redirection around it, but not the input that the shell has started with. */
+function hasRedirectedInput({ me, task }: ShellRun): boolean {
+  const shell = me.tasks.get(task.shellPid) ?? task;
+  const [original = shell.files] = shell.frames.flatMap((frame) =>
+    'saved' in frame && frame.saved ? [frame.saved] : [],
+  );
+  return task.files[0] !== original[0];
 }

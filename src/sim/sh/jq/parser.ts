@@ -4,7 +4,7 @@ import { complete, descend, type Recursion } from '../../lib/engine/recursion.ts
 import { parseJson, parseNumber } from './json-input.ts';
 import { compileError, END, KEYWORD, matchAt, type Token, tokenAt } from './lexer.ts';
 import type { Definition, JqNode, Pattern } from './syntax.ts';
-import { NESTING, objectOf, QueryError, type Value } from './values.ts';
+import { Halt, NESTING, objectOf, QueryError, type Value } from './values.ts';
 
 const IDENTITY: JqNode = { kind: 'identity' };
 const STRING_TEXT = /(?:[^"\\]+|\\[^(])*/y;
@@ -68,7 +68,7 @@ export class Parser {
   /** @throws Halt */
   parse(): JqNode {
     if (/^(import|include|module)$/.test(this.token.kind)) {
-      throw compileError(this.source, this.token, 'modules are not simulated');
+      throw new Halt("not simulated: jq's modules\n", 64);
     }
     const program = this.is(END) ? IDENTITY : complete(this.query(), NESTING);
     if (!this.is(END)) this.unexpected(`, expecting ${END}`);

@@ -1,6 +1,7 @@
 /** `sudo`, `su` and an interactive `bash`. Everybody is root already, so they differ only in what the new shell inherits. */
 
 import { type CommandIo, fail, notSimulated, type ShellCommand } from '../../context/command.ts';
+import { startEnvironment } from '../../machine/bashrc.ts';
 import { asksForPrompt, quote } from '../../text/bash-text.ts';
 
 interface ShellKind {
@@ -54,6 +55,16 @@ function runSu(args: readonly string[], io: CommandIo, keepsEnvironment: boolean
 
 export const su: ShellCommand = { name: 'su', run: (args, io) => runSu(args, io, true) };
 
+/** sudo passes on the locale, and the variables that every shell of the machine begins with. @returns the command that removes the others */
+function resetOfEnvironment({ env, gateway, host, user }: CommandIo, options: readonly string[]): string {
+  const usual = startEnvironment(gateway, host, user);
+  const named = options.flatMap((option) => /^--preserve-env=(.*)/.exec(option)?.[1]?.split(',') ?? []);
+  const others = [...env.keys()].filter(
+    (name) => !usual.has(name) && !named.includes(name) && /^(?!LC_|SHLVL$|OLDPWD$|_$)\w+$/.test(name),
+  );
+  return others.length === 0 ? '' : `unset ${others.join(' ')}; `;
+}
+
 export const sudo: ShellCommand = {
   name: 'sudo',
   run(args, io) {
@@ -78,7 +89,9 @@ export const sudo: ShellCommand = {
         ? isLogin || has('s', '--shell')
         : /^((\/usr)?\/bin\/)?(ba)?sh$/.test(program) && asksForPrompt(rest);
     if (isShell) return openShell(io, isLogin ? ROOT_LOGIN : { ...bashKind(rest, 'root'), keepsEnvironment });
-    if (program !== undefined) return io.runInPlace(`${isLogin ? 'cd /root && ' : ''}${words.map(quote).join(' ')}`);
+    const reset = keepsEnvironment ? '' : resetOfEnvironment(io, options);
+    if (program !== undefined)
+      return io.runInPlace(`${reset}${isLogin ? 'cd /root && ' : ''}${words.map(quote).join(' ')}`);
     return has('vkK', '--validate') ? 0 : fail(io, 'usage: sudo command');
   },
 };

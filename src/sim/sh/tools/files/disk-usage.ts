@@ -10,7 +10,7 @@ import { hasCoreutils } from '../coreutils.ts';
 import { pathsIn, statOperand, whyMissing } from '../operands.ts';
 import { inDialect, readOptions, type ToolOptions, usage } from '../options.ts';
 import { localeQuoted, NO_FILE, report, shellQuoted } from './file-messages.ts';
-import { type FileSystem, fileSystemOf, fileSystems, isMountPoint, spaceOf } from './file-systems.ts';
+import { type FileSystem, fileSystemOf, fileSystems, inodesIn, isMountPoint, spaceOf } from './file-systems.ts';
 import { allocatedBytes, busyboxSize, gnuSize, inUnit, isUnit, readSize } from './sizes.ts';
 
 const UNITS: Readonly<Record<string, string>> = { h: 'human', si: 'si', k: '1K', m: '1M', b: '1' };
@@ -165,7 +165,8 @@ function printBusyboxTable(run: ShellRun, options: ToolOptions, unit: string, ro
 
 /** The same row counted in inodes, which never run out here: ext4 has one for every 16 KiB, and files are assumed to have 64 KiB. */
 function inodesOf(row: Usage): Usage {
-  return { ...row, sizeBytes: Math.floor(row.sizeBytes / 16_384), usedBytes: Math.ceil(row.usedBytes / 65_536) };
+  const { all, used } = inodesIn(row);
+  return { ...row, sizeBytes: all, usedBytes: used };
 }
 
 /** A negative width aligns to the left. */

@@ -13,7 +13,7 @@ import { inDialect, readOptions, usage } from '../options.ts';
 import { nameOf } from '../system/accounts.ts';
 import { unescaped } from '../text/escapes.ts';
 import { kindText, report } from './file-messages.ts';
-import { fileSystemOf, spaceOf } from './file-systems.ts';
+import { fileSystemOf, inodesIn, spaceOf } from './file-systems.ts';
 import { modeText } from './listing.ts';
 import { allocatedBytes, BLOCK_BYTES } from './sizes.ts';
 
@@ -29,7 +29,7 @@ const SYSTEM_TYPES: Readonly<Record<string, readonly [string, string]>> = {
 }; // biome-ignore format: a table reads best as running text
 
 const FILE_SYSTEM_FORMAT =
-  '  File: "%n"\n    ID: %-8i Namelen: %-7l Type: %T\nBlock size: %-10s Fundamental block size: %S\nBlocks: Total: %-10b Free: %-10f Available: %a\n';
+  '  File: "%n"\n    ID: %-8i Namelen: %-7l Type: %T\nBlock size: %-10s Fundamental block size: %S\nBlocks: Total: %-10b Free: %-10f Available: %a\nInodes: Total: %-10c Free: %d\n';
 const TERSE_FORMAT = '%n %s %b %f %u %g %D %i %h %t %T %X %Y %Z %W %o\n';
 
 function defaultFormat(isGnu: boolean, isLink: boolean): string {
@@ -47,6 +47,7 @@ export const statTool: SimpleTool = (run, args) => {
   if (options.rest.length === 0) return usage(run, 'stat');
   const [line, printf] = [options.get('c'), options.get('printf')];
   const given = printf === undefined ? (line === undefined ? undefined : `${line}\n`) : unescaped(printf);
+  if (/%[-#\d.]*[wxzWXZ]/.test(given ?? '')) noteOneTimestamp(run);
   return forEach(options.rest, (path) => {
     const info = statOperand(run, path, options.has('L') || options.has('f'));
     if (info === undefined) {
@@ -68,6 +69,10 @@ export const statTool: SimpleTool = (run, args) => {
   });
 };
 
+export function noteOneTimestamp({ io }: ShellRun): void {
+  io.meetLimit("not simulated: a file's times of access, change and birth; each is its time of modification");
+}
+
 /** Keyed by the format letters of `stat`. A file has only one timestamp. */
 export function fileDirectives(run: ShellRun, path: string, info: FileInfo): Directives {
   const time = () => formatDate(info.modifiedMs, '%F %T.%N +0000');
@@ -87,10 +92,12 @@ function fileSystemDirectives(run: ShellRun, path: string): Directives {
   const system = fileSystemOf(run, path);
   const { sizeBytes, usedBytes } = spaceOf(run, system);
   const [name, magic] = SYSTEM_TYPES[system.type] ?? ['ext2/ext3', 'ef53'];
+  const inodes = inodesIn({ sizeBytes, usedBytes });
   const free = () => Math.floor((sizeBytes - usedBytes) / BLOCK_BYTES);
   return {
     n: () => path, i: () => 0, l: () => 255, T: () => name, t: () => magic,
     s: () => BLOCK_BYTES, S: () => BLOCK_BYTES, b: () => Math.floor(sizeBytes / BLOCK_BYTES), f: free, a: free,
+    c: () => inodes.all, d: () => inodes.all - inodes.used,
   }; // biome-ignore format: a table reads best as running text
 }
 

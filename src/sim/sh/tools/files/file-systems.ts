@@ -40,3 +40,8 @@ export function spaceOf(run: ShellRun, { path, type, options }: FileSystem): { s
   const { sizeBytes, usedBytes } = run.io.diskSpace(path);
   return { sizeBytes, usedBytes: Math.min(usedBytes, sizeBytes) };
 }
+
+/** ext4 makes an inode for each 16 KiB. The used ones are an estimate. */
+export function inodesIn({ sizeBytes, usedBytes }: { readonly sizeBytes: number; readonly usedBytes: number }) {
+  return { all: Math.floor(sizeBytes / 16_384), used: Math.ceil(usedBytes / 65_536) };
+}

@@ -1,4 +1,5 @@
 /** curl's cookies, in the Netscape format of `-b FILE` and `-c FILE`. */
+import { readGnuDate } from '../time/parse-gnu-date.ts';
 import type { Url } from './http-messages.ts';
 
 export interface Cookie {
@@ -58,18 +59,20 @@ export function cookiesFor(cookies: readonly Cookie[], { secure, host, path }: U
     .map(({ name, value }) => `${name}=${value}`);
 }
 
-/** Stores the cookie of one `Set-Cookie`, in place of an older one. Of its lifetimes, only `Max-Age` counts. */
+/** Stores the cookie of one `Set-Cookie`, in place of an older one. `Max-Age` comes before `Expires`. */
 export function withCookie(cookies: readonly Cookie[], header: string, url: Url, nowMs: number): readonly Cookie[] {
   const [[name = '', value = ''] = [], ...rest] = header.split(';').map((pair) => pair.trim().split(/=(.*)/s));
   const attributes = new Map(rest.map(([key = '', text = '']) => [key.toLowerCase(), text]));
   const maxAge = attributes.get('max-age');
+  const date = attributes.get('expires')?.replace(/(\d)-(\w{3})-/, '$1 $2 ');
+  const endMs = maxAge === undefined ? date && readGnuDate(date, nowMs) : nowMs + Number(maxAge) * 1_000;
   const cookie: Cookie = {
     domain: attributes.get('domain')?.replace(/^\./, '') ?? url.host,
     includesSubdomains: attributes.has('domain'),
     path: attributes.get('path') ?? url.path.replace(/[^/?]*(\?.*)?$/, ''),
     isSecure: attributes.has('secure'),
     isHttpOnly: attributes.has('httponly'),
-    expires: maxAge === undefined ? 0 : Math.floor(nowMs / 1_000) + Number(maxAge),
+    expires: typeof endMs === 'number' ? Math.max(1, Math.floor(endMs / 1_000)) : 0,
     name,
     value,
   };

@@ -63,8 +63,9 @@ export function absentDownload(run: ShellRun, fetch: Fetch): number | undefined 
   return absent === undefined ? undefined : notSimulated(run, absent);
 }
 
-/** Names below the common domains of the Internet, but not those reserved for examples. */
-const PUBLIC_NAME = /(?<!\bexample)\.(com|org|net|edu|gov|io|dev|sh|ch|de|es|uk)\.?$/;
+/** Names below the common domains of the Internet, but not the made-up names below example.com. */
+const PUBLIC_NAME =
+  /((?<!\bexample)|^(www\.)?example)\.(com|org|net|edu|gov|io|dev|sh|ai|co|me|info|ar|br|ch|cl|de|es|fr|mx|uk)\.?$/;
 
 /** Follows a tool's own error for an unknown name, which would otherwise pass for a fault of the cluster. @returns `status` */
 export function noteInternet(run: ShellRun, { host, result }: Fetch, status: number): number {

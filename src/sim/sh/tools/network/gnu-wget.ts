@@ -47,6 +47,8 @@ interface Wget {
   /** Replaces a file instead of numbering the new one. */
   readonly replaces: boolean;
   readonly tries: number;
+  /** The real one would try again. */
+  readonly skipsRetries?: boolean;
   readonly retriesRefused: boolean;
   tried: number;
   fetch: Fetch | undefined;
@@ -114,6 +116,7 @@ export const gnuWget: Tool<Wget> = {
       directory: options.get('P')?.replace(/\/*$/, '/') ?? '',
       replaces: options.has('c') || options.has('N'),
       tries: Number(options.get('t')) || (options.has('retry-connrefused') ? 20 : 1),
+      skipsRetries: !Number(options.get('t')) && !options.has('retry-connrefused'),
       retriesRefused: options.has('retry-connrefused'),
       tried: 0,
       fetch: undefined,
@@ -140,6 +143,8 @@ export const gnuWget: Tool<Wget> = {
         log(run, state, 'Retrying.\n\n');
         return { k: 'sleep', until: run.io.now + Math.min(state.tried, MAX_PAUSE_SECONDS) * SECOND };
       }
+      if (outcome.k === 'failed' && isTransient(state, outcome) && state.skipsRetries === true)
+        run.io.meetLimit('not simulated: the 19 further tries of GNU wget; -t 20 gives them, and -t 1 turns them off');
       state.status = status || state.status;
       state.tried = 0;
       state.downloads.shift();

@@ -6,7 +6,7 @@ import { matches } from '../../expansion/pattern.ts';
 import { absolute, allows, type FileInfo, fileSize, isSameFile, linksOf, listNames, stat } from '../../files.ts';
 import type { ShellRun } from '../../task.ts';
 import { hasCoreutils } from '../coreutils.ts';
-import { type Directives, fileDirectives, fill } from '../files/file-status.ts';
+import { type Directives, fileDirectives, fill, noteOneTimestamp } from '../files/file-status.ts';
 import { modeText } from '../files/listing.ts';
 import { changedMode } from '../files/permissions.ts';
 import { allocatedBytes } from '../files/sizes.ts';
@@ -34,6 +34,7 @@ export function holds(
   const wanted = Math.abs(Number.parseFloat(value));
   const compared = (number: number) =>
     value[0] === '+' ? number > wanted : value[0] === '-' ? number < wanted : number === wanted;
+  if (/^-[ac](time|min|newer)$/.test(name)) noteOneTimestamp(run);
   const ageMs = run.io.wallMs() - info.modifiedMs;
   switch (
     name

@@ -7,8 +7,8 @@ import { signalName } from '../../interpreter/signals.ts';
 import { write } from '../../streams.ts';
 import type { ShellRun } from '../../task.ts';
 import type { SimpleTool } from '../../tool.ts';
-import { hasCoreutils } from '../coreutils.ts';
-import { fail, readOptions, type ToolOptions, usage } from '../options.ts';
+import { hasCoreutils, isOnMachine } from '../coreutils.ts';
+import { fail, notSimulated, readOptions, type ToolOptions, usage } from '../options.ts';
 import { RegexError, regexOf } from '../search/regex.ts';
 import { userId } from './accounts.ts';
 import { secondsOf } from './ps.ts';
@@ -112,6 +112,8 @@ function matching(run: ShellRun, tool: string, options: ToolOptions): ProcessRow
       ?.split(',')
       .some((group) => userId(run, group) === row.uid) !== false;
   const found = candidates(run).filter((row) => fits(row) !== options.has('v'));
+  if (found.length === 0 && pattern !== undefined && namesAbsentDaemon(run, pattern))
+    return notSimulated(run, ABSENT_DAEMONS);
   if (found.length === 0 && !isFull && hasCoreutils(run) && /^[^[|]{16}/.test(pattern ?? ''))
     write(
       run,
@@ -119,6 +121,12 @@ function matching(run: ShellRun, tool: string, options: ToolOptions): ProcessRow
       2,
     );
   return options.has('n') ? found.slice(-1) : options.has('o') ? found.slice(0, 1) : found;
+}
+
+const ABSENT_DAEMONS = 'the processes of sshd and getty; ssh works without them';
+
+function namesAbsentDaemon(run: ShellRun, pattern: string): boolean {
+  return isOnMachine(run) && /\b(sshd|a?getty)\b/.test(pattern);
 }
 
 function usageError(run: ShellRun, tool: string, problem: string): number {
@@ -137,6 +145,7 @@ function named(run: ShellRun, names: readonly string[]): ProcessRow[] {
 export const pidof: SimpleTool = (run, args) => {
   const options = readOptions(run, 'pidof', args, { letters: 'sqxo:d:S:' });
   if (typeof options === 'number') return options;
+  if (options.rest.some((name) => namesAbsentDaemon(run, name))) return notSimulated(run, ABSENT_DAEMONS);
   const omitted = options.all('o').flatMap((list) => list.replace('%PPID', String(run.task.pid)).split(','));
   const pids = named(run, options.rest)
     .map(({ pid }) => String(pid))
@@ -165,6 +174,7 @@ export const killall: SimpleTool = (run, args) => {
   if (typeof options === 'number') return options;
   if (options.has('l')) return kill(run, ['-l'], 'kill');
   if (options.rest.length === 0) return usage(run, 'killall');
+  if (options.rest.some((name) => namesAbsentDaemon(run, name))) return notSimulated(run, ABSENT_DAEMONS);
   const user = options.get('u');
   let status = 0;
   for (const name of options.rest) {

@@ -1,6 +1,6 @@
 /** `sh` and `bash` as programs: their command line, and where they read their commands from. */
 import { setLongOption, setShortOption } from '../../builtins/builtin-options.ts';
-import { SHOPT, setOption } from '../../builtins/shell-options.ts';
+import { chooseOption, SHOPT, setOption } from '../../builtins/shell-options.ts';
 import { filesInPath } from '../../command-names.ts';
 import { startVariables } from '../../expansion/special-variables.ts';
 import { getVariable } from '../../expansion/variables.ts';
@@ -14,6 +14,7 @@ import { hasTerminal, readLine, write } from '../../streams.ts';
 import type { ShellRun } from '../../task.ts';
 import { INPUT, type Tool } from '../../tool.ts';
 import { fail, notSimulated } from '../options.ts';
+import { noteBashisms } from './dash.ts';
 
 /** Starts a separate shell: `sh -c …`, `sh FILE`, or a script on its standard input. */
 const shell: Tool<{ readonly pid: number }> = {
@@ -53,6 +54,7 @@ const shellInside: Tool<{ text: string; readonly isReading: true; linesBefore: n
       task.args = others;
       task.options += 'c';
       if (task.isBash) task.vars.set('BASH_EXECUTION_STRING', script);
+      noteBashisms(run, script);
       runScript(run, script);
       return 0;
     }
@@ -110,7 +112,7 @@ function readCommandLine(run: ShellRun, args: readonly string[]): { flags: strin
         return 0;
       }
       if (/^--(rcfile|init-file|restricted|debugger)$/.test(arg)) return notSimulated(run, `bash ${arg}`);
-      if (!setLongOption(task, arg.slice(2), true)) return invalid(arg);
+      if (!setLongOption(run, arg.slice(2), true)) return invalid(arg);
       continue;
     }
     for (const letter of arg.slice(1)) {
@@ -118,11 +120,11 @@ function readCommandLine(run: ShellRun, args: readonly string[]): { flags: strin
       if ('csil'.includes(letter)) flags += letter;
       else if (letter === 'O' && task.isBash) {
         if (!SHOPT.includes(name)) return fail(run, `bash: line 0: ${name}: invalid shell option name`, 2);
-        setOption(task, name, on);
+        chooseOption(run, name, on);
       } else if (letter === 'o') {
-        if (!setLongOption(task, name, on))
+        if (!setLongOption(run, name, on))
           return task.isBash ? fail(run, `bash: line 0: bash: ${name}: invalid option name`, 2) : invalid(`-o ${name}`);
-      } else if (!setShortOption(task, letter, on)) return invalid(`-${letter}`);
+      } else if (!setShortOption(run, letter, on)) return invalid(`-${letter}`);
     }
   }
   return { flags, rest: args.slice(at) };
@@ -145,6 +147,7 @@ function runFile(run: ShellRun, file: string, args: readonly string[]): number {
   task.isScript = true;
   task.origin = { name: file, linesBefore: 0 };
   task.args = args;
+  noteBashisms(run, script);
   runScript(run, script);
   return 0;
 }

@@ -28,7 +28,12 @@ interface Timeout extends Child {
 /** In microseconds. The machines also take the durations of `advance`, such as `1m30s` and `500ms`. */
 function durationOf(run: ShellRun, text: string): number | undefined {
   const match = /^((?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?)([smhd]?)$/.exec(text);
-  if (match === null) return isOnMachine(run) ? parseDuration(text) : undefined;
+  if (match === null) {
+    const us = isOnMachine(run) ? parseDuration(text) : undefined;
+    if (us !== undefined && text !== '')
+      run.io.meetLimit(`not simulated: the error of a real node for the duration ${text}; write ${us / SECOND}`);
+    return us;
+  }
   return Math.round(Number(match[1]) * SECOND * ({ s: 1, m: 60, h: 3_600, d: 86_400 }[match[2] ?? ''] ?? 1));
 }
 
