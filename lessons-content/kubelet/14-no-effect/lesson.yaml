@@ -19,7 +19,7 @@ world:
   breaks:
     - { at: 5s, clock: "10:05", run: "ssh cp-1 cp /etc/kubernetes/manifests/kube-apiserver.yaml /etc/kubernetes/manifests/kube-apiserver.yaml.bak" }
     - { at: 40s, clock: "10:10", run: "ssh cp-1 'sed -i \"s/- kube-apiserver$/&\\n    - --service-node-port-range=8000-32767/\" /etc/kubernetes/manifests/kube-apiserver.yaml'" }
-    - { at: 70s, clock: "10:40" }
+    - { at: 100s, clock: "10:40" }
 picture: [laptop, service/tickets]
 marks: { at: cp-1/kube-apiserver, en: .bak overrides its manifest, es: un .bak anula su manifiesto }
 changeLog:

@@ -2,6 +2,7 @@
 
 import { deleteFile, filesBelow, putFile } from '../kernel/files/disk-files.ts';
 import { SWAPS, swapsOf } from '../kernel/files/swap.ts';
+import { hashText } from '../kernel/hash.ts';
 import { wallMs } from '../kernel/hosts.ts';
 import type { MachineChange } from '../kernel/io.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -89,7 +90,17 @@ export function changeMachine(kernel: Kernel, spec: ClusterSpec, name: string, c
   if (host.powered || change === 'delete' || change === 'stop' || !exists(host)) return;
   // /run is in memory, so flannel's file is gone after a boot.
   deleteFile(host.files, SUBNET_FILE);
+  if (change !== 'create') renewBootId(host);
   processes.powerOn(name);
   wireNetwork(kernel, spec, name);
   powerOn(kernel, name);
+}
+
+const BOOT_ID = '/proc/sys/kernel/random/boot_id';
+
+/** Each boot has another ID, which follows from the last one, so that it draws no random number. */
+function renewBootId({ files }: Host): void {
+  const last = files.get(BOOT_ID)?.content;
+  const content = last?.replace(/[\da-f]/g, (_digit, at) => ((hashText(`${at} ${last}`) >>> 8) % 16).toString(16));
+  if (content !== undefined) putFile(files, BOOT_ID, Object.freeze({ content, modifiedMs: 0 }));
 }

@@ -83,7 +83,12 @@ export type ExitedEvent<Tag = unknown> = {
 export type FsyncedEvent<Tag = unknown> = { readonly type: 'FSYNCED'; readonly tag: Tag };
 
 /** A file at or below a watched path was written or removed. */
-export type FileChangedEvent = { readonly type: 'FILE_CHANGED'; readonly path: string };
+export type FileChangedEvent = {
+  readonly type: 'FILE_CHANGED';
+  readonly path: string;
+  /** The process that has written a file on a tmpfs. */
+  readonly writer?: string;
+};
 
 /** A backend of a forwarding listener refused the connection; see `tellsRefusals`. */
 export type RefusedEvent = { readonly type: 'REFUSED'; readonly address: Address; readonly error: string };

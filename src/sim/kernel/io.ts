@@ -324,8 +324,8 @@ export interface Io {
   diskIsFull(): boolean;
   /** Mounts a tmpfs of this size. Removing the directory unmounts it. */
   mountTmpfs(directory: string, bytes: number): void;
-  /** Bytes used on a tmpfs; undefined when no tmpfs is mounted there. */
-  tmpfsBytes(directory: string): number | undefined;
+  /** The host's directory of the tmpfs that holds a path, if any. */
+  tmpfsOf(path: string): string | undefined;
   /** Mounts a file system on this host, or with undefined unmounts it. Containers see it if they start later, or mount the directory above. */
   mount(directory: string, mount: HostMount | undefined): void;
   /** Whether files at this path are on an NFS server that treats root as the user nobody. */

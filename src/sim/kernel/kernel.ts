@@ -515,7 +515,7 @@ export function createKernel(
     ...cpuIo(state, running),
     diskIsFull: () => hostOf(state, running().host).diskFull,
     mountTmpfs: (directory, bytes) => kernel.files.mountTmpfs(running().host, directory, bytes),
-    tmpfsBytes: (directory) => kernel.files.tmpfsBytes(running().host, directory),
+    tmpfsOf: (path) => kernel.files.tmpfsOf(running(), path),
     squashesRoot: (path) => kernel.files.squashesRoot(running(), path),
     mount: (directory, mount) => kernel.files.mount(running(), directory, mount),
     mounts: () => mountsOf(hostOf(state, running().host)),

@@ -6,6 +6,7 @@ import { checkLimit } from '../lib/limit.ts';
 import { hasCapability } from '../lib/linux/capabilities.ts';
 import { normalPath, parentOf } from '../lib/paths.ts';
 import { wholeText } from './interpreter/pipes.ts';
+import { noteFileInMemory } from './memory.ts';
 import { ShellError, type Stream, type TaskContext } from './task.ts';
 
 export interface FileInfo {
@@ -217,6 +218,7 @@ export function writeFile(
     const before = stat(run, path);
     if (before !== undefined && !allows(run, before, 2)) return denied(run, path);
   }
+  noteFileInMemory(run, path, size ?? text.length);
   const problem = added === undefined || isNew ? io.writeFile(path, text, size) : io.appendFile(path, added);
   if (problem !== undefined) return capitalized(problem);
   if (isNew) {

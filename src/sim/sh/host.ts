@@ -153,10 +153,11 @@ interface Processes extends Pick<Io, 'kill'> {
   signalOther(run: TaskContext, process: ProcessRow, signal: string): string | undefined;
   /** The open file behind a path such as `/proc/1/fd/1`, or an error message. Only in containers. */
   openDescriptor?(run: TaskContext, path: string): Stream | string | undefined;
-  /** In bytes: the container's limit, or the size of its node. */
-  memoryLimit?(run: TaskContext): number;
-  /** A task has exceeded the memory limit. @returns the error that ends its script, unless the host kills it */
-  outOfMemory(run: ShellRun): ShellError | undefined;
+  /** Where a path is on the node, and the tmpfs that holds it, if any. Only in containers. */
+  sourceOf?(path: string): string;
+  tmpfsOf?(path: string): string | undefined;
+  /** A task needs more memory than the simulator gives it. @returns the error that ends its script, unless the host kills it */
+  outOfMemory(run: ShellRun, neededBytes: number): ShellError | undefined;
   /** A task cannot start another one. It has to abort its command line. */
   tooManyTasks(run: ShellRun): void;
   /** The first task has ended. */

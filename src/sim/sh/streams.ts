@@ -14,7 +14,7 @@ import {
 } from './files.ts';
 import type { Host } from './host.ts';
 import { endOf, hasEnd } from './interpreter/pipes.ts';
-import { checkAllocation } from './memory.ts';
+import { checkAllocation, noteMemory } from './memory.ts';
 import type { Pipe, ShellMemory, Stream, Task, TaskContext, Wait } from './task.ts';
 
 /** Capacity of a pipe, as in Linux. */
@@ -212,7 +212,8 @@ function writeTo(run: TaskContext, stream: Stream, text: string): void {
       io.printAs?.(me, text, stream);
       return;
     case 'capture':
-      stream.text = checkAllocation(stream.text + text);
+      stream.text = checkAllocation(stream.text + (stream.dropsZeros ? text.replaceAll('\0', '') : text));
+      noteMemory(run, text.length);
       return;
     case 'pipe':
       writeToPipe(run, stream.pipe, text);

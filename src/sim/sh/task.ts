@@ -40,8 +40,8 @@ export type Stream =
   | { readonly k: 'text'; readonly text: string; at: number }
   /** Standard input that can still receive text or be closed. On a terminal, it contains Ctrl-D as a character. */
   | { readonly k: 'terminal'; text: string; hasEnded: boolean }
-  /** Output of a command substitution. */
-  | { readonly k: 'capture'; text: string }
+  /** Output that the shell or a tool collects. A command substitution drops zero bytes. */
+  | { readonly k: 'capture'; text: string; readonly dropsZeros?: true }
   | { readonly k: 'pipe'; readonly pipe: Pipe; readonly end: PipeEnd }
   /** A connection of bash's `/dev/tcp`, by two pipes. */
   | { readonly k: 'socket'; readonly incoming: Pipe; readonly outgoing: Pipe };
@@ -61,11 +61,10 @@ export interface Pipe {
 export type Wait =
   /** `isEndless`: a pause of a command that repeats until it is stopped, like `watch`. */
   | { readonly k: 'sleep'; readonly until: number; readonly isEndless?: true }
-  /** `spins`: keeps a CPU core busy. `heldBytes`: its memory. `stopped`: by SIGSTOP, with the wait to which SIGCONT returns. */
+  /** `spins`: keeps a CPU core busy. `stopped`: by SIGSTOP, with the wait to which SIGCONT returns. */
   | {
       readonly k: 'forever';
       readonly spins?: true;
-      readonly heldBytes?: number;
       readonly stopped?: { readonly wait: Wait | undefined };
     }
   | { readonly k: 'input'; readonly fd: number; readonly until?: number }
@@ -282,6 +281,8 @@ export interface CommandFrame {
   state: ToolState | undefined;
   /** Characters that the command has written to a pipe. */
   piped?: number;
+  /** The memory that its tool holds. */
+  bufferBytes?: number;
   /** The host has counted the time for the start of its program. */
   isLoaded?: true;
 }
@@ -411,6 +412,9 @@ export interface ShellMemory<Config extends ProcessConfig = ProcessConfig> {
   restsUntil: number;
   /** When the programs that it has started so far have had their time to load. */
   loadsUntil?: number;
+  /** Since its memory was last measured: how much was taken or freed, and the last large text that was copied. */
+  changedBytes?: number;
+  copiedBytes?: number;
   wakesAt: number;
 }
 

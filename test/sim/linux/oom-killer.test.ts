@@ -32,6 +32,34 @@ describe('the OOM killer', () => {
     expect([kills(node), usedGi(node)]).toEqual([[expect.stringMatching(line)], 0]);
   });
 
+  const text = (megabytes: number) => `yes | head -c ${megabytes}000000`;
+  it.each([
+    ['a command substitution', `echo "$(${text(20)})" >/dev/null`, 'OOMKilled'],
+    ['the copy into a variable', `v=$(${text(10)})`, 'OOMKilled'],
+    ['several variables', `a=$(${text(5)}); b=$(${text(5)}); c=$(${text(5)})`, 'OOMKilled'],
+    ['no variable that was unset', `a=$(${text(6)}); unset a; b=$(${text(6)})`, 'Completed'],
+    ['no copy for a subshell', `a=$(${text(6)}); (sleep 1) & (sleep 1) & wait`, 'Completed'],
+    ['no zero bytes, which the shell drops', 'v=$(head -c 20000000 /dev/zero)', 'Completed'],
+    ['a file in /dev/shm', 'head -c 20000000 /dev/zero > /dev/shm/a', 'OOMKilled'],
+    ['no file on the disk', 'head -c 20000000 /dev/zero > /tmp/a', 'Completed'],
+    [
+      'no file that was removed',
+      'for f in a b; do dd if=/dev/zero of=/dev/shm/$f bs=1M count=10; rm /dev/shm/$f; done',
+      'Completed',
+    ],
+    ["dd's buffer beside a variable", `v=$(${text(6)}); dd if=/dev/zero of=/dev/null bs=12M count=1`, 'OOMKilled'],
+    ['the line that tail keeps', 'head -c 20000000 /dev/zero | tail >/dev/null', 'OOMKilled'],
+    ['no lines that tail has passed', `${text(20)} | tail -n 1 >/dev/null`, 'Completed'],
+    ['the input of sort', `yes ${'x'.repeat(999)} | head -n 20000 > /tmp/a; sort /tmp/a >/dev/null`, 'OOMKilled'],
+    ['the variables of awk', `awk 'BEGIN { s = "x"; for (i = 0; i < 25; i++) s = s s }'`, 'OOMKilled'],
+  ])('counts %s against a limit of 16Mi', (_, script, reason) => {
+    const node = booted();
+    const pod = runPod(node, 'script', 'busybox', ['sh', '-c', `${script}; echo alive`], { memoryLimitBytes: 2 ** 24 });
+    node.run(30);
+    const isAlive = node.log(pod.log).includes('alive');
+    expect([pod.status().reason, isAlive]).toEqual([reason, reason === 'Completed']);
+  });
+
   // The last container asks for more than is left.
   it.each([
     ['the largest of equals', [0, 0, 0], ['OOMKilled', '', '']],

@@ -5,6 +5,7 @@ import { cpuReadings } from '../../../sim/kernel/cpu.ts';
 import { hostOf } from '../../../sim/kernel/hosts.ts';
 import { cgroupFile, cgroupNames, isCgroup, isCgroupPath, nodeCgroups } from '../../../sim/linux/cgroups/files.ts';
 import { type CgroupMachine, scopeOf } from '../../../sim/linux/cgroups/tree.ts';
+import { memoryOfHost } from '../../../sim/linux/cgroups/usage.ts';
 import { containerConfigOf } from '../../../sim/linux/container/container-process.ts';
 import { pauseRows } from '../../../sim/linux/containerd/process-namespaces.ts';
 import type { BaseFiles } from '../../../sim/sh/host.ts';
@@ -34,6 +35,7 @@ export function cgroupMachine({ world: { kernel } }: Gateway, name: string): Cgr
     ...cpuReadings(kernel.state, () => name),
     containerd: containerdOf(host),
     slices: host.linux.get(POD_CGROUPS) as PodCgroups | undefined,
+    memory: memoryOfHost(host),
     processes: () => kernel.processes.list(name),
     readFile: (path) => host.files.get(path)?.content,
   };

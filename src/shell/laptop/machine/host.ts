@@ -7,6 +7,7 @@ import { hostnameOf, hostOf } from '../../../sim/kernel/hosts.ts';
 import { limitExceeded } from '../../../sim/lib/limit.ts';
 import { isCgroupPath, refuseCgroupChange } from '../../../sim/linux/cgroups/files.ts';
 import { MEMINFO, meminfoText, memoryOfHost } from '../../../sim/linux/cgroups/usage.ts';
+import { checkSignalFromHost } from '../../../sim/linux/container/container-processes.ts';
 import { endedWithPause } from '../../../sim/linux/containerd/process-namespaces.ts';
 import { printError } from '../../../sim/sh/errors.ts';
 import type { Host } from '../../../sim/sh/host.ts';
@@ -102,7 +103,9 @@ function machineHost(options: HostOptions): Host {
     terminal: () => undefined,
     exitShell: options.exitShell,
     kill,
-    signalOther(_run, { process, pauseOf }, signal) {
+    signalOther(_run, row, signal) {
+      checkSignalFromHost(row, signal);
+      const { process, pauseOf } = row;
       if (pauseOf !== undefined) {
         const shim = endedWithPause(cgroupMachine(gateway, host), pauseOf, signal);
         if (shim !== undefined) kill(shim, 'KILL');

@@ -6,7 +6,7 @@ import { ringBuffer } from '../../../sim/kernel/kernel-log.ts';
 import { parameterPath } from '../../../sim/lib/linux/kernel-parameters.ts';
 import { processUsage } from '../../../sim/linux/cgroups/usage.ts';
 import { containerConfigOf } from '../../../sim/linux/container/container-process.ts';
-import { commandLineOf, hostRow } from '../../../sim/linux/container/container-processes.ts';
+import { commandLineOf, hostRow, withChildren } from '../../../sim/linux/container/container-processes.ts';
 import { pauseRows, processNamespaces } from '../../../sim/linux/containerd/process-namespaces.ts';
 import { sandboxRecords } from '../../../sim/linux/containerd/sandbox-record.ts';
 import type { Disk, Host, System } from '../../../sim/sh/host.ts';
@@ -65,7 +65,11 @@ export function machineSystem(
           process: process.id,
         };
       });
-      return [...simulated, ...pauseRows(cgroupMachine(gateway, host))];
+      const byId = new Map(infos.map((info) => [info.id, info]));
+      return [
+        ...simulated.flatMap((row) => withChildren(byId.get(row.process ?? ''), row)),
+        ...pauseRows(cgroupMachine(gateway, host)),
+      ];
     },
   };
 }

@@ -85,10 +85,10 @@ export const toolsOf: Readonly<Record<Base, Tools>> = {
 export function filesOf(base: Base, tag: string): Readonly<Record<string, ImageFile>> {
   switch (base) {
     case 'alpine':
-      return { ...accounts('/bin/sh', 'nobody:x:65534:65534:nobody:/:/sbin/nologin'), ...alpine(tag) };
+      return { ...accounts('/bin/sh', 'nobody:x:65534:65534:nobody:/:/sbin/nologin', ALPINE_GROUPS), ...alpine(tag) };
     case 'busybox':
       return {
-        ...accounts('/bin/sh', BUSYBOX_NOBODY),
+        ...accounts('/bin/sh', BUSYBOX_NOBODY, { wheel: 10 }),
         '/etc/passwd': `root:x:0:0:root:/root:/bin/sh\n${BUSYBOX_USERS}\n${BUSYBOX_NOBODY}\n`,
       };
     case 'debian':
@@ -121,11 +121,30 @@ www-data:x:33:33:www-data:/var/www:/bin/false
 operator:x:37:37:Operator:/var:/bin/false`;
 const DEBIAN_NOBODY = 'nobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin';
 
-function accounts(shell: string, other: string): Readonly<Record<string, ImageFile>> {
+const ALPINE_GROUPS = {
+  bin: 1,
+  daemon: 2,
+  sys: 3,
+  adm: 4,
+  disk: 6,
+  wheel: 10,
+  floppy: 11,
+  dialout: 20,
+  tape: 26,
+  video: 27,
+};
+
+/** @param ofRoot  the further groups of which root is a member */
+function accounts(
+  shell: string,
+  other: string,
+  ofRoot: Readonly<Record<string, number>> = {},
+): Readonly<Record<string, ImageFile>> {
+  const further = Object.entries(ofRoot).map(([group, id]) => `${group}:x:${id}:root\n`);
   const [name = '', , , group = ''] = other.split(':');
   return {
     '/etc/passwd': `root:x:0:0:root:/root:${shell}\n${other}\n`,
-    '/etc/group': `root:x:0:\n${name === 'nobody' ? 'nogroup' : name}:x:${group}:\n`,
+    '/etc/group': `root:x:0:\n${further.join('')}${name === 'nobody' ? 'nogroup' : name}:x:${group}:\n`,
     '/etc/shadow': { text: `root:*:20000:0:99999:7:::\n`, mode: 0o640 },
   };
 }

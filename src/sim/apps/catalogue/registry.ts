@@ -3,7 +3,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { formatImageReference, type ImageReference, parseImageReference } from '../../k8s/api/pods/image-reference.ts';
 import type { OwnImages } from '../../k8s/api/protocols/own-image.ts';
 import { utf8Bytes } from '../../lib/utf8.ts';
-import { passwdRow } from '../../linux/container/image-user.ts';
+import { groupNameOf, passwdRow } from '../../linux/container/image-user.ts';
 import type {
   ImageFile,
   ImageRegistry,
@@ -245,14 +245,14 @@ function serverUser({ programs = {} }: ImageData): string {
 function withUser(files: Readonly<Record<string, ImageFile>>, user: string): Readonly<Record<string, ImageFile>> {
   const [known, groups] = [files['/etc/passwd'], files['/etc/group']];
   const row = passwdRow(user);
-  const [name, , , gid] = row.split(':');
+  const [name = '', , , gid] = row.split(':');
   const isListed = typeof known !== 'string' || row === '' || known.includes(`\n${name}:`);
   if (isListed) return files;
-  const isGrouped = typeof groups !== 'string' || groups.includes(`\n${name}:`);
+  const isGrouped = typeof groups !== 'string' || groups.includes(`\n${groupNameOf(name)}:`);
   return {
     ...files,
     '/etc/passwd': known + row,
-    ...(!isGrouped && { '/etc/group': `${groups}${name}:x:${gid}:\n` }),
+    ...(!isGrouped && { '/etc/group': `${groups}${groupNameOf(name)}:x:${gid}:\n` }),
   };
 }
 

@@ -14,6 +14,7 @@ import { loadYaml } from '../../lib/yaml/load.ts';
 import { CNI_DIRECTORY } from '../../linux/cni/configuration.ts';
 import { checkReservations } from '../../linux/cni/reservation-files.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../../linux/containerd/containerd-state.ts';
+import { resolvConfOf, sandboxResolvConf } from '../../linux/containerd/sandbox-files.ts';
 import { networkOf } from '../../linux/network/connection-routing.ts';
 import { unitStatus } from '../../linux/systemd/systemd-units.ts';
 import { objectsOf } from './objects.ts';
@@ -40,18 +41,24 @@ export function realPathsOf({ hosts }: KernelState, path: string): string[] {
   return [...new Set(machines.map((machine) => followLinks(machine, path, true)))];
 }
 
-/** A file that the kubelet gives a pod, such as its `/etc/resolv.conf`; for other paths, the node's. */
-export function fileOfPod(state: KernelState, { metadata, spec }: Pod, path: string): string | undefined {
-  const directory = podDirectory(metadata.uid ?? '');
+/** The `/etc/hosts` or `/etc/resolv.conf` of a pod; for other paths, the node's file. */
+export function fileOfPod(state: KernelState, { metadata: { uid = '' }, spec }: Pod, path: string): string | undefined {
   const host = spec.nodeName ?? '';
-  if (path === '/etc/resolv.conf') return fileOn(state, host, `${directory}/resolv.conf`);
-  return fileOn(state, host, path === '/etc/hosts' ? `${directory}/etc-hosts` : path);
+  if (path !== '/etc/resolv.conf')
+    return fileOn(state, host, path === '/etc/hosts' ? `${podDirectory(uid)}/etc-hosts` : path);
+  const disk = containerdOn(state, host);
+  const sandbox = disk?.sandboxes.get([...(disk.byPod.get(uid) ?? [])].at(-1) ?? '');
+  const dns = sandbox?.config.dns;
+  return sandbox && (fileOn(state, host, sandboxResolvConf(sandbox.id)) ?? (dns && resolvConfOf(dns)));
+}
+
+function containerdOn(state: KernelState, host: string) {
+  return state.hosts.get(host)?.disks.get(CONTAINERD_DISK) as ContainerdDisk | undefined;
 }
 
 /** What containerd knows of a container, also after its end. @param id  as in a pod's status */
 export function storedContainer(state: KernelState, host: string, id: string) {
-  const disk = state.hosts.get(host)?.disks.get(CONTAINERD_DISK) as ContainerdDisk | undefined;
-  return disk?.containers.get(id.replace('containerd://', ''));
+  return containerdOn(state, host)?.containers.get(id.replace('containerd://', ''));
 }
 
 /** The server and credentials in a kubeconfig, or why it cannot be used. */

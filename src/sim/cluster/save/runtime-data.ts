@@ -2,7 +2,8 @@
 
 import type { SandboxConfig } from '../../k8s/api/protocols/cri.ts';
 import { NETNS_DISK, type NetworkNamespaces, type PodInterface } from '../../k8s/client/pod-interfaces.ts';
-import { entriesOf } from '../../kernel/files/disk-files.ts';
+import { podDirectory } from '../../k8s/kubelet/volumes/volumes.ts';
+import { entriesOf, putFile } from '../../kernel/files/disk-files.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Host } from '../../kernel/state.ts';
 import { hostDevice } from '../../linux/cni/bridge.ts';
@@ -10,6 +11,7 @@ import { IPAM_DISK, type IpamState, ipamDisk } from '../../linux/cni/host-local.
 import type { Disk } from '../../linux/container/scripts.ts';
 import { CONTAINERD_DISK, type ContainerdDisk, rootfs } from '../../linux/containerd/containerd-state.ts';
 import { imageRegistry } from '../../linux/containerd/images.ts';
+import { sandboxResolvConf } from '../../linux/containerd/sandbox-files.ts';
 import { shimName } from '../../linux/containerd/sandboxes.ts';
 import { taskSpec } from '../../linux/containerd/task-spec.ts';
 import type { PulledImage, SavedContainer, SavedExec, SavedRuntime, SavedSandbox } from './saved-state.ts';
@@ -72,7 +74,7 @@ export function savedRuntime({ name: hostName, disks }: Host): SavedRuntime | un
 }
 
 /** Restores the state that containerd reads when it starts. */
-export function restoreRuntime({ name: hostName, disks }: Host, image: SavedRuntime): void {
+export function restoreRuntime({ name: hostName, disks, files }: Host, image: SavedRuntime): void {
   const disk: ContainerdDisk = {
     images: new Map(),
     sandboxes: new Map(),
@@ -88,6 +90,9 @@ export function restoreRuntime({ name: hostName, disks }: Host, image: SavedRunt
     const shim = `${hostName}/${shimName(id)}`;
     disk.sandboxes.set(id, { id, config: Object.freeze(config), ready: isReady, ip, createdAtMs, shim, ...more });
     addTo(disk.byPod, config.uid, id);
+    // In states of earlier releases, the pod's resolv.conf is among the files of the kubelet.
+    const resolvConf = files.get(`${podDirectory(config.uid)}/resolv.conf`);
+    if (resolvConf !== undefined && config.dns === undefined) putFile(files, sandboxResolvConf(id), resolvConf);
   }
   for (const [id, { sandbox, config, process, ...rest }] of Object.entries(image.containers)) {
     disk.containers.set(id, {

@@ -331,7 +331,7 @@ function syncLoopIteration({ context: { me, io }, event }: Args): void {
       const { path } = event;
       if (path.startsWith('/var/log/pods/')) streamNewLogLines(me, io, path);
       else if (isPluginFile(path)) pluginChanged(me, io, path);
-      else readManifests(me, io);
+      else readManifests(me, io, path);
       return;
     }
     default:

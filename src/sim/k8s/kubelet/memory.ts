@@ -55,6 +55,7 @@ export interface KubeletMemory {
   bootstrap: Bootstrap | undefined;
   /** Requests for new certificates that have not been signed yet. */
   renewals?: Renewals;
+  hasToldReboot?: true;
   readonly informers: Caches<Watched>;
   readonly recorder: EventRecorder;
   /** By UID. */

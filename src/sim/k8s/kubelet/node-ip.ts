@@ -13,6 +13,9 @@ export function withOwnAddresses(io: Io, config: KubeletConfig): KubeletConfig {
     const error = JSON.stringify(`failed to validate ${at === 0 ? 'nodeIP' : 'secondaryNodeIP'}: ${problems[at]}`);
     const text = `"Failed to set some node status fields" err=${error} node="${config.nodeName}"`;
     klog(io, 'E', 'kubelet_node_status.go:723', text);
+    io.meetLimit(
+      "not simulated: a new node without an address, as this --node-ip would give; it has the machine's own",
+    );
   }
   const nodeIps = at < 0 ? given : [io.ip];
   return { ...config, nodeIps, nodeIp: nodeIps[0] ?? io.ip };

@@ -274,6 +274,7 @@ function leaseOf(me: KubeletMemory, io: Io, known: KubeObject): KubeObject {
 /** Stores the conditions, and records an event when the node becomes Ready or NotReady. */
 function computeConditions(me: KubeletMemory, io: Io): Condition[] {
   const conditions = nodeConditions(me, io, hasDiskPressure(me, io));
+  recordReboot(me, io);
   for (const condition of conditions) {
     const before = me.nodeConditions.get(condition.type);
     me.nodeConditions.set(condition.type, condition);
@@ -299,6 +300,14 @@ function computeConditions(me: KubeletMemory, io: Io): Condition[] {
       );
   }
   return conditions;
+}
+
+/** @source pkg/kubelet/nodestatus/setters.go MachineInfo */
+function recordReboot(me: KubeletMemory, io: Io): void {
+  const [known, own] = [me.node?.status?.nodeInfo?.bootID, me.machine?.bootId];
+  if (!known || known === own || me.hasToldReboot === true || me.copy !== undefined) return;
+  me.hasToldReboot = true;
+  recordNodeEvent(me, io, 'Warning', 'Rebooted', `Node ${me.config?.nodeName} has been rebooted, boot id: ${own}`);
 }
 
 const CONDITION_EVENTS: Readonly<Record<string, readonly [string, string]>> = {

@@ -33,6 +33,12 @@ export function recordPodEvent(
   record(me, io, podReference(pod), type, reason, message);
 }
 
+/** Tells the user that a real kubelet would treat this pod differently. */
+export function tellLimit(io: Io, { pod: { metadata }, uid }: PodWorker, what: string): void {
+  const { name, namespace = 'default' } = metadata;
+  io.meetLimit(`not simulated: ${what}`, { object: { kind: 'Pod', namespace, name, uid } });
+}
+
 export function recordNodeEvent(
   me: KubeletMemory,
   io: Io,

@@ -6,7 +6,7 @@
 import type { Io } from '../../kernel/io.ts';
 import { SECOND } from '../../lib/units.ts';
 import type { ContainerStats, CriResult } from '../api/protocols/cri.ts';
-import { nodeMemory, usedBytes as usedMemory } from '../api/protocols/node-memory.ts';
+import { leftBytesOf, nodeMemory, usedBytes as usedMemory } from '../api/protocols/node-memory.ts';
 import { type MetricFamily, metricsText, type Sample } from '../api/protocols/prometheus.ts';
 import type { KubeletMemory } from './memory.ts';
 import { finish } from './server-streams.ts';
@@ -26,7 +26,7 @@ export function handleStatsReply(me: KubeletMemory, io: Io, id: number, result: 
   }
   const failed = result.ok ? 0 : 1;
   const nodeBytes = usedMemory(nodeMemory(io), me.machine?.memoryBytes ?? 0);
-  const families = result.ok ? usage(result.stats, io.machineCpuTime() / SECOND, nodeBytes, io.wallMs()) : [];
+  const families = result.ok ? usage(io, result.stats, nodeBytes) : [];
   const error: MetricFamily = {
     name: 'resource_scrape_error',
     type: 'gauge',
@@ -36,17 +36,17 @@ export function handleStatsReply(me: KubeletMemory, io: Io, id: number, result: 
   finish(me, io, served, { status: 200, body: metricsText([...families, error]) });
 }
 
-function usage(
-  stats: readonly ContainerStats[],
-  nodeCpuSeconds: number,
-  nodeBytes: number,
-  atMs: number,
-): MetricFamily[] {
+function usage(io: Io, stats: readonly ContainerStats[], nodeBytes: number): MetricFamily[] {
+  const [nodeCpuSeconds, atMs] = [io.machineCpuTime() / SECOND, io.wallMs()];
   const pods = new Map<string, { readonly labels: Sample['labels']; cpu: number; memory: number }>();
   for (const { labels, cpuSeconds, memoryBytes } of stats) {
     const { container: _container, ...pod } = namesIn(labels);
     const key = `${pod.namespace}/${pod.pod}`;
-    const sum = pods.get(key) ?? { labels: pod, cpu: 0, memory: 0 };
+    const sum = pods.get(key) ?? {
+      labels: pod,
+      cpu: 0,
+      memory: leftBytesOf(nodeMemory(io), labels['io.kubernetes.pod.uid'] ?? ''),
+    };
     pods.set(key, { ...sum, cpu: sum.cpu + cpuSeconds, memory: sum.memory + memoryBytes });
   }
   const cpu = 'Cumulative cpu time consumed by the';

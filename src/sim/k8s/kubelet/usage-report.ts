@@ -10,7 +10,7 @@ import { SECOND } from '../../lib/units.ts';
 import { KUBERNETES_VERSION, minorOf } from '../../lib/versions/releases.ts';
 import { podQosClass } from '../api/pods/pod-resources.ts';
 import type { ContainerStats } from '../api/protocols/cri.ts';
-import { nodeMemory, usedBytes as usedMemory } from '../api/protocols/node-memory.ts';
+import { leftBytesOf, nodeMemory, usedBytes as usedMemory } from '../api/protocols/node-memory.ts';
 import { containerScope } from '../api/protocols/pod-cgroups.ts';
 import { counter, type MetricFamily, metricsText, OTHER_METRICS, type Sample } from '../api/protocols/prometheus.ts';
 import { featureMetric } from '../client/settings/feature-metric.ts';
@@ -39,7 +39,7 @@ export function summaryOf(me: KubeletMemory, io: Io, stats: readonly ContainerSt
         })),
         ...usage(
           sum(({ cpuSeconds }) => cpuSeconds),
-          sum(({ memoryBytes }) => memoryBytes),
+          sum(({ memoryBytes }) => memoryBytes) + leftBytesOf(nodeMemory(io), uid),
         ),
       },
     ];

@@ -41,6 +41,13 @@ export function sharedMemoryAt(path: string): string | undefined {
   return path.startsWith(SANDBOXES) ? sharedMemoryOf(path.slice(SANDBOXES.length).split('/')[0] ?? '') : undefined;
 }
 
+/** The directory of the tmpfs that holds a path, if any. */
+export function tmpfsAt(host: Host, path: string): string | undefined {
+  for (const directory of host.smallDisks.keys())
+    if (isWithin(path, directory) && memoryDirectories(host).has(directory)) return directory;
+  return sharedMemoryAt(path);
+}
+
 /** Size and usage of the disk that holds a path: a mounted one, or the host's. */
 export function diskSpace(host: Host, path: string): DiskSpace {
   const shared = sharedMemoryAt(path);

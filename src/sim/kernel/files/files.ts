@@ -1,12 +1,13 @@
 /** The file system of a host as its processes see it through their mounts, its durable data, and its logs. */
 
+import { isOfMachine, parameterAt, SYSCTL } from '../../lib/linux/kernel-parameters.ts';
 import { baseName, isWithin, parentOf } from '../../lib/paths.ts';
 import { hostOf, wallMs } from '../hosts.ts';
 import type { Kernel } from '../kernel.ts';
 import { meetLimit } from '../limits.ts';
 import type { FileNode, Host, HostFile, LogLine, Process } from '../state.ts';
 import { deleteFile, entriesOf, filesBelow, putFile, sizeOf } from './disk-files.ts';
-import { type DiskSpace, diskSpace, isFull, memoryDirectories, sharedMemoryAt } from './disks.ts';
+import { type DiskSpace, diskSpace, isFull, memoryDirectories, sharedMemoryAt, tmpfsAt } from './disks.ts';
 import { addHardLink, contentPath, removeHardLink, renameHardLink } from './hard-links.ts';
 import { type HostMount, mountsOf, servesNfs, setMount, throughMounts } from './mounts.ts';
 import { followLinks, mountedPath, putNode, sourceOf, within } from './resolve-path.ts';
@@ -41,14 +42,14 @@ export interface Files {
   /** Translates a path of the process to the path on the host's disk. */
   hostPath(process: Process, path: string): string;
   mountTmpfs(host: string, directory: string, bytes: number): void;
-  tmpfsBytes(host: string, directory: string): number | undefined;
+  tmpfsOf(process: Process, path: string): string | undefined;
   /** Whether files at this path are on a server that treats root as the user nobody. */
   squashesRoot(process: Process, path: string): boolean;
   /** Mounts a file system, or with undefined unmounts it. */
   mount(process: Process, directory: string, mount: HostMount | undefined): void;
   log(host: string, name: string, line: string, marks?: Pick<LogLine, 'isPartial' | 'isError'>): void;
   /** Writes by host path, for inputs from outside the simulation: an editor, a fault. */
-  writeHost(host: string, path: string, content: string, size?: number): string | undefined;
+  writeHost(host: string, path: string, content: string, size?: number, writer?: string): string | undefined;
   removeHost(host: string, path: string): void;
 }
 
@@ -132,7 +133,7 @@ export function createFiles(kernel: Kernel): Files {
     const host = hostOf(state, process.host);
     const { mounts } = process;
     const path = followLinks(host, given, followLast, mounts);
-    if (mounts === undefined) return { host, path };
+    if (mounts === undefined || (path.startsWith(SYSCTL) && isOfMachine(parameterAt(path)))) return { host, path };
     const { mount, rest, onHost } = mountedPath(mounts, path);
     if (mount?.files !== undefined) return { data: mount.files[rest], readOnly: true };
     if (onHost !== undefined) return { host, path: onHost, readOnly: mount?.readOnly };
@@ -145,9 +146,14 @@ export function createFiles(kernel: Kernel): Files {
     return mountedPath(mounts, path).mount?.path ?? '/';
   }
 
-  function changed(host: Host, path: string): void {
+  function changed(host: Host, path: string, writer?: string): void {
     for (const watch of host.fileWatches) {
-      if (isWithin(path, watch.path)) kernel.enqueue(1_000, watch.process, { type: 'FILE_CHANGED', path });
+      if (isWithin(path, watch.path))
+        kernel.enqueue(1_000, watch.process, {
+          type: 'FILE_CHANGED',
+          path,
+          ...(writer && tmpfsAt(host, path) && { writer }),
+        });
     }
   }
 
@@ -187,7 +193,7 @@ export function createFiles(kernel: Kernel): Files {
       const found = locate(process, path);
       if (found === undefined || found.readOnly === true || !('host' in found))
         return (found !== undefined && 'problem' in found ? found.problem : undefined) ?? 'read-only file system';
-      return files.writeHost(found.host.name, found.path, content, size);
+      return files.writeHost(found.host.name, found.path, content, size, process.id);
     },
     size(process, path) {
       const found = locate(process, path);
@@ -351,10 +357,7 @@ export function createFiles(kernel: Kernel): Files {
       host.smallDisks.set(directory, bytes);
       memoryDirectories(host).add(directory);
     },
-    tmpfsBytes(hostName, directory) {
-      const host = hostOf(state, hostName);
-      return memoryDirectories(host).has(directory) ? diskSpace(host, directory).usedBytes : undefined;
-    },
+    tmpfsOf: (process, path) => tmpfsAt(hostOf(state, process.host), files.hostPath(process, path)),
     squashesRoot(process, path) {
       const host = hostOf(state, process.host);
       return mountsOf(host).size > 0 && throughMounts(state, host, files.hostPath(process, path)).squashesRoot;
@@ -376,14 +379,14 @@ export function createFiles(kernel: Kernel): Files {
       // `kubectl logs -f` and the like watch a log as a file; systemd unit logs are not files.
       if (name.startsWith('/')) changed(host, name);
     },
-    writeHost(hostName, path, content, size = 0) {
+    writeHost(hostName, path, content, size = 0, writer) {
       const host = hostOf(state, hostName);
       const file: HostFile = { content, modifiedMs: wallMs(state, hostName), ...(size > content.length && { size }) };
       if (isFull(host, path, sizeOf(file))) return 'no space left on device';
       const before = host.files.get(path);
       if (before?.content === content && before.size === file.size) return undefined;
       putFile(host.files, path, Object.freeze(file));
-      changed(host, path);
+      changed(host, path, writer);
       return undefined;
     },
     removeHost(hostName, path) {

@@ -40,7 +40,7 @@ const OF_MACHINE = `
 /var/lib/cni/results
 /var/lib/containerd io.containerd.*
 /var/lib/dpkg
-/var/lib/kubelet cpu_manager_state memory_manager_state pod-resources
+/var/lib/kubelet cpu_manager_state memory_manager_state pod-resources pods-api
 /var/lib/kubelet/device-plugins kubelet.sock
 /var/run
 /var/run/containerd containerd.sock io.containerd.* runc

@@ -39,12 +39,31 @@ export function capabilitiesOf({
 
 interface Credentials {
   readonly user?: { readonly uid: number };
-  readonly confinement?: { readonly capabilities?: readonly string[] };
+  readonly confinement?: {
+    readonly capabilities?: readonly string[];
+    readonly appArmor?: 'unconfined' | CapabilityRules;
+  };
+}
+
+/** Of an AppArmor profile: its rules without paths. */
+export interface CapabilityRules {
+  readonly mode: string;
+  readonly allows: readonly string[];
+  readonly denies?: readonly string[];
 }
 
 /** Whether a program of this container has a capability. Only root has any. */
 export function hasCapability(credentials: Credentials | undefined, name: string): boolean {
-  return (credentials?.user?.uid ?? 0) === 0 && (credentials?.confinement?.capabilities ?? DEFAULT).includes(name);
+  const { capabilities = DEFAULT, appArmor } = credentials?.confinement ?? {};
+  const isHeld = (credentials?.user?.uid ?? 0) === 0 && capabilities.includes(name);
+  return isHeld && (typeof appArmor !== 'object' || isGranted(appArmor, name));
+}
+
+/** A profile has to grant a capability, by its name or with all others. */
+function isGranted({ mode, allows, denies = [] }: CapabilityRules, name: string): boolean {
+  const covers = (rule: string) =>
+    rule === 'capability' || (rule.startsWith('capability ') && rule.split(/\s+/).includes(name.toLowerCase()));
+  return !denies.some(covers) && (mode !== 'enforce' || allows.some(covers));
 }
 
 /** As in /proc/PID/status: 16 hexadecimal digits. */

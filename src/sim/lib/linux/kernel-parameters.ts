@@ -49,5 +49,10 @@ export function isRealParameter(name: string): boolean {
 
 export const SYSCTL = '/proc/sys/';
 
+/** Whether a parameter has one value for the whole machine. The others belong to a network, IPC or UTS namespace. */
+export function isOfMachine(name: string): boolean {
+  return TUNABLE_PARAMETERS.has(name) && !/^(net\.|kernel\.(msg|shm))/.test(name);
+}
+
 export const parameterPath = (name: string) => SYSCTL + name.replaceAll('.', '/');
 export const parameterAt = (path: string) => path.slice(SYSCTL.length).replaceAll('/', '.');

@@ -1,3 +1,5 @@
+import type { CapabilityRules } from './capabilities.ts';
+
 /** What a process in a container can find out about itself. The container runtime passes more; see `ContainerProcessConfig`. */
 export interface ProcessConfig {
   /** Tag of the image, from which programs take their version. */
@@ -9,7 +11,7 @@ export interface ProcessConfig {
   readonly user?: { readonly uid: number; readonly gid: number; readonly groups: readonly number[] };
   readonly confinement?: {
     readonly capabilities?: readonly string[];
-    readonly appArmor?: { readonly allows: readonly string[] } | 'unconfined';
+    readonly appArmor?: CapabilityRules | 'unconfined';
     readonly noNewPrivs?: true;
     readonly guardsPings?: true;
   };

@@ -95,7 +95,7 @@ const FILES: Readonly<Record<string, (cgroup: Cgroup, view: CgroupView) => strin
   'memory.oom.group': ({ kind }) => (kind === 'container' ? 1 : 0),
   'memory.peak': (cgroup) => Math.max(usedBytes(cgroup), wholePages(cgroup.containers[0]?.peakMemoryBytes ?? 0)),
   'memory.stat': (cgroup) => {
-    const shared = sum(cgroup.containers.map(({ tmpfsBytes = 0 }) => wholePages(tmpfsBytes)));
+    const shared = (cgroup.leftBytes ?? 0) + sum(cgroup.containers.map(({ tmpfsBytes = 0 }) => wholePages(tmpfsBytes)));
     return `anon ${usedBytes(cgroup) - shared}\nfile ${shared}\nkernel 0\nshmem ${shared}`;
   },
   'memory.swap.current': () => 0,
@@ -148,8 +148,8 @@ function cpuWeight({ kind, limits }: Cgroup): number {
   return Math.ceil(pow(10, (power * power + 125 * power) / 612 - 7 / 34));
 }
 
-function usedBytes({ containers }: Cgroup): number {
-  return sum(containers.map(({ memoryBytes }) => wholePages(memoryBytes)));
+function usedBytes({ containers, leftBytes = 0 }: Cgroup): number {
+  return leftBytes + sum(containers.map(({ memoryBytes }) => wholePages(memoryBytes)));
 }
 
 function sum(numbers: readonly number[]): number {

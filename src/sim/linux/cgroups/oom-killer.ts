@@ -86,16 +86,25 @@ function oomScore(bytes: number, adjust: number, limitBytes: number): number {
 function firstExceeded(io: Io, { pod, container }: Charged): MemoryLimit | undefined {
   const memory = nodeMemory(io);
   const totalBytes = totalMemoryBytes(io.readFile);
-  const ofPod = [...pod.containers.values()].reduce((sum, each) => sum + containerBytes(each), 0);
   const limit = (of: MemoryLimit['of'], bytes: number, used: number) => ({ of, bytes, excessBytes: used - bytes });
   return [
     limit('container', container.limitBytes, containerBytes(container)),
-    limit('pod', pod.limitBytes, ofPod),
+    limit('pod', podLimitBytes(io, pod), chargedBytes(pod)),
     limit('pods', podCgroups(io).allocatable?.memoryLimitBytes ?? 0, memory.podsBytes),
     limit('node', totalBytes, usedBytes(memory, totalBytes)),
   ]
     .filter(({ bytes, excessBytes }) => bytes > 0 && excessBytes > 0)
     .sort((a, b) => b.excessBytes - a.excessBytes)[0];
+}
+
+/** @returns 0 if the pod's cgroup has no limit */
+export function podLimitBytes(io: Io, { uid }: PodMemory): number {
+  return podCgroups(io).pods.get(uid)?.limits.memoryLimitBytes ?? 0;
+}
+
+/** Not rounded to pages, so that containers which keep their limits also keep the sum of them. */
+export function chargedBytes({ containers, leftBytes }: PodMemory): number {
+  return [...containers.values()].reduce((sum, each) => sum + containerBytes(each), leftBytes);
 }
 
 /** The containers that share a limit. */

@@ -2,6 +2,7 @@
 
 import type { QosClass } from '../../k8s/api/pods/pod-resources.ts';
 import type { ContainerLimits } from '../../k8s/api/protocols/cri.ts';
+import { leftBytesOf, type NodeMemory } from '../../k8s/api/protocols/node-memory.ts';
 import {
   classSlice,
   containerScope,
@@ -18,6 +19,7 @@ export interface CgroupMachine
   extends Pick<Io, 'cpuTime' | 'cpuThrottling' | 'machineCpuTime' | 'processes' | 'readFile'> {
   readonly containerd: ContainerdDisk | undefined;
   readonly slices: PodCgroups | undefined;
+  readonly memory: NodeMemory | undefined;
 }
 
 export interface Cgroup {
@@ -29,6 +31,8 @@ export interface Cgroup {
   /** Number of pause processes in it and below it. */
   readonly sandboxes: number;
   readonly oomKills: number;
+  /** Only in a slice: the files in memory that ended containers have left. */
+  readonly leftBytes?: number;
   /** Only in the scope of a sandbox. */
   readonly sandboxId?: string;
 }
@@ -64,10 +68,21 @@ export function cgroupTree(machine: CgroupMachine): ReadonlyMap<string, Cgroup> 
     const pause: Cgroup = { ...cgroupOfContainer(undefined), kind: 'sandbox', sandboxes: 1, sandboxId: id };
     if (pod !== undefined) scopes.push([containerScope(config.uid, pod.qosClass, id), pause]);
   }
+  const left = [...slices.pods].map(
+    ([uid, { qosClass }]) => [podSlice(uid, qosClass), leftBytesOf(machine.memory, uid)] as const,
+  );
   const addSlice = (path: string, limits: ContainerLimits, oomKills: number) => {
     const below = scopes.filter(([scope]) => isWithin(scope, path)).map(([, cgroup]) => cgroup);
     const containers = below.flatMap((scope) => scope.containers);
-    tree.set(path, { kind: 'slice', limits, containers, sandboxes: below.length - containers.length, oomKills });
+    const leftBytes = left.reduce((sum, [slice, bytes]) => sum + (isWithin(slice, path) ? bytes : 0), 0);
+    tree.set(path, {
+      kind: 'slice',
+      limits,
+      containers,
+      sandboxes: below.length - containers.length,
+      oomKills,
+      leftBytes,
+    });
   };
   const addClass = (qosClass: QosClass) => {
     const pods = [...slices.pods.values()].filter((pod) => pod.qosClass === qosClass);

@@ -48,12 +48,38 @@ export function meminfoText(memory: NodeMemory | undefined, readFile: CgroupMach
     Buffers: 0,
     Cached: reclaimable + shared,
     SwapCached: 0,
+    Active: used,
+    Inactive: reclaimable,
+    'Active(anon)': used,
+    'Inactive(anon)': 0,
+    'Active(file)': 0,
+    'Inactive(file)': reclaimable,
+    Unevictable: 0,
+    Mlocked: 0,
     SwapTotal: swap,
     SwapFree: swap,
+    Dirty: 0,
+    Writeback: 0,
     AnonPages: used - shared,
+    Mapped: 0,
     Shmem: shared,
+    Slab: 0,
+    SReclaimable: 0,
+    SUnreclaim: 0,
+    CommitLimit: Math.floor(total / 2) + swap,
+    Committed_AS: used,
+    AnonHugePages: 0,
+    HugePages_Total: 0,
+    HugePages_Free: 0,
+    HugePages_Rsvd: 0,
+    HugePages_Surp: 0,
+    Hugepagesize: 2_048,
+    Hugetlb: 0,
   })
-    .map(([name, kb]) => `${`${name}:`.padEnd(16)}${String(kb).padStart(8)} kB\n`)
+    .map(
+      ([name, amount]) =>
+        `${name}:${String(amount).padStart(23 - name.length)}${name.startsWith('HugePages_') ? '' : ' kB'}\n`,
+    )
     .join('');
 }
 

@@ -41,6 +41,8 @@ export interface AppArmorProfile {
   readonly rules: readonly AppArmorRule[];
   /** Whether it allows capabilities, mounts and networks: the rules without paths. */
   readonly allows: readonly string[];
+  /** Those of them that deny. */
+  readonly denies?: readonly string[];
 }
 
 export function readProfile(disk: Disk, name: string): AppArmorProfile | undefined {
@@ -75,9 +77,10 @@ export function profilesIn(source: string): readonly ProfileText[] | string {
   }));
 }
 
-function rulesIn(text: string): Pick<AppArmorProfile, 'rules' | 'allows'> {
+function rulesIn(text: string): Pick<AppArmorProfile, 'rules' | 'allows' | 'denies'> {
   const rules: AppArmorRule[] = [];
   const allows: string[] = [];
+  const denies: string[] = [];
   for (const line of text.split('\n')) {
     const rule = line.replace(/#.*/, '').trim().replace(/,$/, '');
     const [, kind = '', path = '', access = ''] =
@@ -91,9 +94,26 @@ function rulesIn(text: string): Pick<AppArmorProfile, 'rules' | 'allows'> {
       });
     else if (/^(allow )?file$/.test(rule))
       rules.push({ isDenied: false, isAudited: false, pattern: '', access: 'rwklmix' });
-    else if (rule !== '' && !rule.startsWith('deny')) allows.push(rule.replace(/^allow /, ''));
+    else if (/^(audit )?deny /.test(rule)) denies.push(rule.replace(/^(audit )?deny /, ''));
+    else if (rule !== '') allows.push(rule.replace(/^(audit )?(allow )?/, ''));
   }
-  return { rules, allows };
+  return { rules, allows, denies };
+}
+
+/**
+ * @param when  whether a rule has to deny some use of the network, or it is enough that none allows TCP
+ * @returns the limit of the simulator, if the profile restricts the network
+ */
+export function uncheckedNetwork(
+  profile: AppArmorProfile | 'unconfined' | undefined,
+  when: 'denied' | 'not allowed',
+): string | undefined {
+  if (typeof profile !== 'object' || profile.mode !== 'enforce') return undefined;
+  const isAllowed = when === 'denied' || profile.allows.some((rule) => /^network( inet)?( tcp| stream)?$/.test(rule));
+  const isDenied = profile.denies?.some((rule) => /^network\b(?! (raw|packet))/.test(rule)) === true;
+  return isAllowed && !isDenied
+    ? undefined
+    : `not simulated: how the AppArmor profile ${profile.name} restricts the network`;
 }
 
 function patternOf(path: string): string {

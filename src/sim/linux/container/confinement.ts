@@ -49,7 +49,10 @@ export function confinementOf(
 }
 
 /** Whether a program may listen on a port. */
-export function mayListen(config: ContainerProcessConfig | undefined, port: number): boolean {
+export function mayListen(
+  config: Pick<ContainerProcessConfig, 'user' | 'confinement'> | undefined,
+  port: number,
+): boolean {
   return port >= 1_024 || config?.confinement?.guardsPorts !== true || hasCapability(config, 'NET_BIND_SERVICE');
 }
 

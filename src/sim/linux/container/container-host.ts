@@ -14,9 +14,11 @@ import { readText } from '../../sh/files.ts';
 import type { Host } from '../../sh/host.ts';
 import { exitShell } from '../../sh/interpreter/processes.ts';
 import { isThrottled, runTasks } from '../../sh/interpreter/scheduler.ts';
+import { awaitsMemory, heldBytes } from '../../sh/memory.ts';
 import type { Stream } from '../../sh/task.ts';
 import type { Commands } from '../../sh/tool.ts';
 import { MEMINFO, meminfoText, totalMemoryBytes } from '../cgroups/usage.ts';
+import { uncheckedNetwork } from './app-armor.ts';
 import { callProblem, fileProblem } from './confinement.ts';
 import { containerConfigOf, runOutOfMemory, takeMemory, takenBytes } from './container-process.ts';
 import { otherProcesses, signalOther } from './container-processes.ts';
@@ -36,6 +38,9 @@ import { sysctlFileProblem } from './tools/sysctl-values.ts';
 /** A pause of this length restores the full number of steps. */
 const PAUSE_US = 1_000;
 const READER_US = 100;
+/** Long enough for the shim to hear of new memory and of files in memory, and to kill the container. */
+const ALLOCATION_US = 2_000;
+const TOO_LARGE = 'not simulated: a script with this much data; it is killed as if it grew without end';
 
 /** There is one Io for each kernel. */
 const hosts = new WeakMap<Io, ContainerHost>();
@@ -81,7 +86,11 @@ function portOn(io: Io): Omit<Host, Exclude<keyof Io, 'readFile' | 'watchFiles' 
     findProgram,
     whereIs,
     programNames: (run: ContainerRun) => Object.keys(imageOf(run).binaries),
-    loadProgram: (me, name, kind) => loadProgram(me, io, name, kind),
+    loadProgram(me: ContainerShell, name, kind) {
+      const limit = uncheckedNetwork(me.config?.confinement?.appArmor, 'not allowed');
+      if (limit !== undefined && kind !== 'process') io.meetLimit(limit);
+      loadProgram(me, io, name, kind);
+    },
     print: (me: ContainerShell, text, to) => print(me, io, text, to),
     printAs: (me: ContainerShell, text, stream) => printAs(me, io, text, stream),
     openDescriptor,
@@ -92,9 +101,10 @@ function portOn(io: Io): Omit<Host, Exclude<keyof Io, 'readFile' | 'watchFiles' 
     hasIpv6: () => ipv6OfPod(io) !== undefined,
     otherProcesses: ({ me }: ContainerContext) => otherProcesses(io, me),
     signalOther: ({ me }: ContainerContext, process, signal) => signalOther(io, process, signal, me),
-    memoryLimit: (run: ContainerContext) =>
-      Math.min(containerOf(run)?.config.memoryLimitBytes || Infinity, totalMemoryBytes(io.readFile)),
-    outOfMemory({ me, task }: ContainerRun) {
+    outOfMemory(run: ContainerRun, neededBytes) {
+      const { me, task } = run;
+      const limitBytes = containerOf(run)?.config.memoryLimitBytes || totalMemoryBytes(io.readFile);
+      if (neededBytes < limitBytes) io.meetLimit(TOO_LARGE);
       runOutOfMemory(io, me.config);
       task.wait = { k: 'forever' };
       return undefined;
@@ -132,27 +142,45 @@ export function runShell(me: ContainerShell, io: Io, commands: Commands): void {
   }
   me.pausedAt = io.now;
   const hasEnded = () => (me.isDetached === true ? me.tasks.size === 0 : !me.tasks.has(me.first));
-  if (runTasks(me, containerHost(io), commands, () => hasEnded() || isThrottled(me))) setTimers(me, io);
-  else if (!hasEnded()) rest(me, io);
-  else if (me.isDetached === true) io.exit(0);
+  const hasSettled = runTasks(me, containerHost(io), commands, () => hasEnded() || isThrottled(me) || awaitsMemory(me));
+  if (hasEnded()) {
+    if (me.isDetached === true) io.exit(0);
+    return;
+  }
+  if (hasSettled) setTimers(me, io);
+  else if (isThrottled(me)) rest(me, io);
+  else pause(me, io, ALLOCATION_US);
+  chargeMemory(me, io);
+}
+
+/** A shell that holds little is not measured, so most scripts cost nothing. */
+function chargeMemory(me: ContainerShell, io: Io): void {
+  const taken = takenBytes(nodeMemory(io), me.config, io.self);
+  if (taken === 0 && !awaitsMemory(me)) return;
+  const [held, copied] = [heldBytes(me), me.copiedBytes ?? 0];
+  if (copied > 0 || held !== taken) takeMemory(io, me.config, held, copied);
+  me.changedBytes = 0;
+  me.copiedBytes = 0;
+}
+
+function pause(me: ContainerShell, io: Io, durationUs: number): void {
+  me.restsUntil = io.now + durationUs;
+  io.setTimer('cpu', durationUs, { type: 'WOKEN' });
 }
 
 function rest(me: ContainerShell, io: Io): void {
   me.burst = 0;
   me.rests++;
-  me.restsUntil = io.now + SECOND;
   io.spin(1);
-  io.setTimer('cpu', SECOND, { type: 'WOKEN' });
+  pause(me, io, SECOND);
 }
 
 function setTimers(me: ContainerShell, io: Io): void {
   let cores = 0;
-  let heldBytes = 0;
   let wakesAt = Number.POSITIVE_INFINITY;
   let isBlocked = false;
   for (const { wait, files } of me.tasks.values()) {
     if (wait?.k === 'forever' && wait.spins === true) cores++;
-    if (wait?.k === 'forever') heldBytes += wait.heldBytes ?? 0;
     if (wait?.k === 'sleep' || wait?.k === 'input' || wait?.k === 'children')
       wakesAt = Math.min(wakesAt, wait.until ?? wakesAt);
     isBlocked ||= wait?.k === 'turn' && files[1]?.k === 'console';
@@ -160,7 +188,6 @@ function setTimers(me: ContainerShell, io: Io): void {
   // The shim empties the output pipe at once, so try again soon. A pipe between two tasks needs no timer: its writer continues when its reader has run.
   if (isBlocked) io.setTimer('output', READER_US, { type: 'WOKEN' });
   io.spin(cores);
-  if (heldBytes !== takenBytes(nodeMemory(io), me.config, io.self)) takeMemory(io, me.config, heldBytes);
   if (wakesAt === me.wakesAt || wakesAt === Number.POSITIVE_INFINITY) return;
   me.wakesAt = wakesAt;
   io.setTimer('wait', wakesAt - io.now, { type: 'WOKEN' });

@@ -41,14 +41,18 @@ export function containerConfigOf(config: unknown): ContainerProcessConfig | und
     : undefined;
 }
 
-/** Reports all the memory that this process holds beyond the image's idle usage. The kernel kills a container if that exceeds a limit. */
-export function takeMemory(io: Io, config: ContainerProcessConfig | undefined, bytes: number): void {
+/**
+ * Reports all the memory that this process holds beyond the image's idle usage. The kernel kills a container if that exceeds a limit.
+ * @param briefBytes  what it has needed on top of that for a moment
+ */
+export function takeMemory(io: Io, config: ContainerProcessConfig | undefined, bytes: number, briefBytes = 0): void {
   if (config === undefined) return;
   io.send(config.shim, {
     type: 'MEMORY',
     container: config.container,
     process: io.self,
     bytes: Math.min(bytes, ALL_BYTES),
+    ...(briefBytes > 0 && { briefBytes }),
   });
 }
 

@@ -4,6 +4,7 @@ import type { Io, ProcessInfo } from '../../kernel/io.ts';
 import { hasCapability } from '../../lib/linux/capabilities.ts';
 import type { Namespaces } from '../../lib/linux/namespaces.ts';
 import type { ProcessRow } from '../../sh/interpreter/process-list.ts';
+import { ShellError } from '../../sh/task.ts';
 import { isStandIn } from '../containerd/command.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../containerd/containerd-state.ts';
 import { endedWithPause, type NodeProcesses, pauseRows, processNamespaces } from '../containerd/process-namespaces.ts';
@@ -26,7 +27,8 @@ export function otherProcesses(io: Io, { config: own }: ContainerShell): Process
   if (own === undefined) return [];
   const all = io.processes();
   const others = all.filter(({ id }) => id !== io.self);
-  if (own.pidNamespace === HOST_PIDS) return [...others.map((info) => hostRow(info, all)), ...pauseRows(nodeOf(io))];
+  if (own.pidNamespace === HOST_PIDS)
+    return [...others.flatMap((info) => withChildren(info, hostRow(info, all))), ...pauseRows(nodeOf(io))];
   const rows = others.flatMap((info) => {
     const config = containerConfigOf(info.config);
     return config !== undefined && namespaceOf(config) === namespaceOf(own) ? rowsOf(info, config) : [];
@@ -56,13 +58,41 @@ function rowsOf({ id, program, args, startedAt, parts }: ProcessInfo, config: Co
   return listed.map((part) => ({ uid: uidOf(program, config), ...part, owner: part.pid, isTool: '', process: id }));
 }
 
-/** On the host, a process has another pid than in its container, and what its program simulates itself is left out. */
+/** On the host, a process has another pid than in its container. */
 export function hostRow(info: ProcessInfo, all: readonly ProcessInfo[]): ProcessRow {
   const config = containerConfigOf(info.config);
   const { id, pid, startedAt } = info;
   const command = config === undefined ? commandLineOf(info) : rowsOf(info, config)[0]?.command || info.args.join(' ');
   const parent = all.find((each) => each.id === config?.shim)?.pid ?? (pid === 1 ? 0 : 1);
   return { pid, owner: pid, parent, command, startedAt, uid: uidOf(info.program, config), isTool: '', process: id };
+}
+
+/** Above those of the kernel's processes, and below `pid_max`. */
+const FIRST_CHILD_PID = 1_000_000;
+const CHILD_PIDS = 3_000_000;
+
+/** A process as the host sees it, followed by the workers or jobs that its program simulates itself. */
+export function withChildren(info: ProcessInfo | undefined, main: ProcessRow): ProcessRow[] {
+  const config = containerConfigOf(info?.config);
+  const [first, ...children] = info === undefined || config === undefined ? [] : rowsOf(info, config);
+  const pidOf = (pid: number) =>
+    pid === first?.pid ? main.pid : FIRST_CHILD_PID + ((main.pid * 512 + pid) % CHILD_PIDS);
+  const onHost = children.map(
+    ({ pid, parent, ...row }): ProcessRow => ({
+      ...row,
+      pid: pidOf(pid),
+      owner: pidOf(pid),
+      parent: pidOf(parent),
+      isChild: true,
+    }),
+  );
+  return [main, ...onHost];
+}
+
+/** @throws ShellError for such a worker or job */
+export function checkSignalFromHost({ isChild, pid }: ProcessRow, signal: string): void {
+  if (isChild && signal !== 'EXIT')
+    throw new ShellError(`not simulated: a signal to process ${pid} from outside its container`, 64);
 }
 
 /** The command line of a program that runs outside of containers. */
@@ -78,6 +108,7 @@ export function commandLineOf({ program, args }: Pick<ProcessInfo, 'program' | '
 /** @returns an error message if the process cannot get the signal; undefined if the signal was delivered or ignored */
 export function signalOther(io: Io, row: ProcessRow, signal: string, me: ContainerShell) {
   const { process, pid, owner, uid, pauseOf } = row;
+  checkSignalFromHost(row, signal);
   const own = uidOf('busybox', me.config);
   if (own !== uid && !hasCapability(me.config, 'KILL')) return 'Operation not permitted';
   // The kernel protects the first process of a PID namespace from SIGKILL and SIGSTOP by its members.

@@ -25,6 +25,10 @@ const KNOWN: Readonly<Record<string, number>> = {
   nobody: 65_534,
 };
 const FIRST_USER = 1_000;
+/** The users whose group has another name and id than they have. */
+const OTHER_GROUPS: Readonly<Record<string, { readonly name: string; readonly gid: number }>> = {
+  curl_user: { name: 'curl_group', gid: 101 },
+};
 
 /** @param user  as in a Dockerfile's USER: `1001`, `nginx`, `65532:65532`; empty: root */
 function idsOf(user: string): { readonly uid: number; readonly gid: number } {
@@ -32,7 +36,8 @@ function idsOf(user: string): { readonly uid: number; readonly gid: number } {
   const idOf = (text: string) => (text === '' ? 0 : /^\d+$/.test(text) ? Number(text) : (KNOWN[text] ?? FIRST_USER));
   const uid = idOf(name);
   // A numeric user without a group gets group 0; a named user has a group with its own id.
-  return { uid, gid: group === '' && /^\d*$/.test(name) ? 0 : idOf(group || name) };
+  if (group !== '') return { uid, gid: idOf(group) };
+  return { uid, gid: /^\d*$/.test(name) ? 0 : (OTHER_GROUPS[name]?.gid ?? uid) };
 }
 
 /** @param read  reads a file of the image */
@@ -44,7 +49,9 @@ export function userOf(
   const own = idsOf(user);
   const uid = asked?.uid ?? own.uid;
   const gid = asked?.gid ?? (asked?.uid === undefined ? own.gid : Number(accountOf(uid, read)?.[3] ?? 0));
-  const more = uid === 0 || asked?.isStrict === true ? [] : groupsIn(uid, read);
+  // Tools look up the groups of plain root themselves, so that the usual container needs no record of its user.
+  const isPlainRoot = uid === 0 && gid === 0 && (asked?.groups.length ?? 0) === 0;
+  const more = isPlainRoot || asked?.isStrict === true ? [] : groupsIn(uid, read);
   return { uid, gid, groups: [...new Set([gid, ...(asked?.groups ?? []), ...more])].sort((a, b) => a - b) };
 }
 
@@ -62,6 +69,10 @@ function groupsIn(uid: number, read: (path: string) => string | undefined): read
   return rowsOf(read('/etc/group')).flatMap(([, , id, members = '']) =>
     members.split(',').includes(name) ? [Number(id)] : [],
   );
+}
+
+export function groupNameOf(name: string): string {
+  return OTHER_GROUPS[name]?.name ?? name;
 }
 
 /** Row of /etc/passwd for the image's user, so that `whoami` and `ls -l` find the name. */

@@ -70,6 +70,23 @@ export function verdictOn({ usual, calls }: SeccompFilter, call: string): Verdic
   return found.find((verdict) => verdict === 'refuses') ?? found[0] ?? usual;
 }
 
+/** The calls for which a profile is asked, and those that no simulated program would make. */
+const CHECKED = new Set([
+  ...Object.entries(SAME).flat(2),
+  ...'execve mount umount2 unshare setns clock_settime'.split(' '),
+  ...'acct add_key bpf delete_module finit_module init_module kexec_load keyctl perf_event_open pivot_root ptrace reboot swapoff swapon'.split(
+    ' ',
+  ),
+]);
+
+/** @returns the limit of the simulator, if a profile refuses calls that programs make here without asking it */
+export function uncheckedCalls(filter: SeccompFilter | 'default' | undefined): string | undefined {
+  if (typeof filter !== 'object') return undefined;
+  const named = Object.keys(filter.calls).filter((call) => filter.calls[call] === 'refuses' && !CHECKED.has(call));
+  const calls = filter.usual === 'refuses' ? 'most system calls that it does not list' : named.slice(0, 5).join(', ');
+  return calls === '' ? undefined : `not simulated: the seccomp profile's refusal of ${calls}`;
+}
+
 /** What the kernel logs about a call. @param program  its path */
 export function auditLine(io: Io, call: string, program: string, uid: number, pid: number): string {
   const seconds = (io.wallMs() / 1_000).toFixed(3);

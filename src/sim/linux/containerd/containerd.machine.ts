@@ -129,7 +129,11 @@ export const containerdMachine = setup({
       actions: ({ context, event }) => {
         const container = containerdDisk(context.io).containers.get(event.container);
         if (container === undefined) return;
-        container.peakMemoryBytes = Math.max(container.peakMemoryBytes ?? 0, container.memoryBytes, event.bytes);
+        container.peakMemoryBytes = Math.max(
+          container.peakMemoryBytes ?? 0,
+          container.memoryBytes,
+          event.bytes + event.briefBytes,
+        );
         container.memoryBytes = event.bytes;
         container.tmpfsBytes = event.tmpfsBytes;
       },

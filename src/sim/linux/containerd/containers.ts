@@ -30,6 +30,7 @@ import { stopSandboxIfEmpty } from './sandbox-end.ts';
 import { withSandboxFiles } from './sandbox-files.ts';
 import type { ShimEvent } from './shim.machine.ts';
 import { containerUser, taskLimits, taskSpec } from './task-spec.ts';
+import { tellUnenforced } from './unenforced.ts';
 
 const RUNC_CREATE =
   'failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed';
@@ -138,6 +139,7 @@ export function startContainer(me: ContainerdMemory, io: Io, call: CallId, id: s
     startFailed(me, io, container, call, error);
     return;
   }
+  tellUnenforced(io, sandbox, container, spec);
   me.starts.set(id, call);
   io.send(sandbox.shim, { type: 'START_TASK', spec } satisfies ShimEvent);
 }

@@ -1,5 +1,5 @@
 /**
- * The /etc/hosts and /etc/resolv.conf of a sandbox, for containers that mount no others. The kubelet always mounts its own.
+ * The /etc/hosts and /etc/resolv.conf of a sandbox, for containers that mount no others. The kubelet mounts its own /etc/hosts.
  * @source containerd internal/cri/server/podsandbox/sandbox_run_linux.go setupSandboxFiles, container_create.go linuxContainerMounts
  */
 import type { ContainerConfig, DnsConfig } from '../../k8s/api/protocols/cri.ts';
@@ -9,6 +9,10 @@ import { CONTAINERD_DISK, type StoredSandbox } from './containerd-state.ts';
 const NAMES = ['hosts', 'resolv.conf'];
 
 const directoryOf = (sandbox: string) => `${CONTAINERD_DISK}/io.containerd.grpc.v1.cri/sandboxes/${sandbox}`;
+
+export function sandboxResolvConf(sandbox: string): string {
+  return `${directoryOf(sandbox)}/resolv.conf`;
+}
 
 /** Writes the files when the first container needs them. */
 export function withSandboxFiles(io: Io, sandbox: StoredSandbox, config: ContainerConfig): ContainerConfig {
@@ -28,7 +32,7 @@ export function removeSandboxFiles(io: Io, sandbox: string): void {
   if (io.isDirectory(directoryOf(sandbox))) io.removeTree(directoryOf(sandbox));
 }
 
-function resolvConfOf({ servers, searches, options }: DnsConfig): string {
+export function resolvConfOf({ servers, searches, options }: DnsConfig): string {
   const line = (keyword: string, words: readonly string[]) =>
     words.length === 0 ? '' : `${keyword} ${words.join(' ')}\n`;
   return [line('search', searches), ...servers.map((ip) => line('nameserver', [ip])), line('options', options)].join(

@@ -6,6 +6,7 @@
 import type { ContainerUser, Expected, StreamInput } from '../../k8s/api/protocols/cri.ts';
 import { nodeMemory } from '../../k8s/api/protocols/node-memory.ts';
 import type { CpuShare } from '../../kernel/cpu.ts';
+import type { FileChangedEvent } from '../../kernel/events.ts';
 import type { Io, Mount } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import { drainPipe, type Piece } from '../../kernel/pipe.ts';
@@ -24,7 +25,9 @@ import {
   chargeFiles,
   chargeProcess,
   chargeTask,
+  leavesRoomToStart,
   limitTask,
+  type MemoryEvent,
   type MemorySpec,
   unchargeProcess,
   unchargeTask,
@@ -32,8 +35,6 @@ import {
 
 export interface TaskLimits {
   readonly memoryLimitBytes: number;
-  /** For all tasks of the pod together. */
-  readonly podMemoryLimitBytes?: number;
   readonly cpu: CpuShare;
 }
 
@@ -130,8 +131,8 @@ export type ShimEvent =
   | ({ type: 'EXEC'; container: string } & ExecSpec)
   | { type: 'EXEC_DETACHED'; process: string; exitCode: number }
   | { type: 'OUTPUT'; pipe: string }
-  | { type: 'FILE_CHANGED'; path: string }
-  | { type: 'MEMORY'; container: string; process: string; bytes: number }
+  | FileChangedEvent
+  | MemoryEvent
   | { type: 'MEMORY_FREED'; container: string; process: string }
   | { type: 'EXITED'; process: string; tag: unknown; exitCode: number; signal?: string }
   | { type: 'SHUTDOWN' }
@@ -146,7 +147,7 @@ export const shimMachine = plainServer<ShimMemory, ShimEvent>({
   start: ({ context }) => resumeTasks(context.me, context.io),
   on: {
     CONNECT: ({ context }) => report(context.me, context.io),
-    START_TASK: startTask,
+    START_TASK: ({ context, event }) => createTask(context.me, context.io, event.spec),
     KILL_TASK: killTask,
     UPDATE_TASK: updateTask,
     TYPED: ({ context, event }) => passInput(context.me, context.io, event),
@@ -157,9 +158,9 @@ export const shimMachine = plainServer<ShimMemory, ShimEvent>({
     OUTPUT: ({ context, event }) => forwardOutput(context.me, context.io, event.pipe),
     FILE_CHANGED: ({ context, event }) => {
       forwardOutput(context.me, context.io, event.path);
-      chargeFiles(context.me, context.io, event.path);
+      chargeFiles(context.me, context.io, event);
     },
-    MEMORY: ({ context, event }) => chargeProcess(context.me, context.io, event.container, event.process, event.bytes),
+    MEMORY: ({ context, event }) => chargeProcess(context.me, context.io, event),
     MEMORY_FREED: ({ context, event }) => unchargeProcess(context.me, context.io, event.container, event.process),
     EXITED: exited,
     SHUTDOWN: shutDown,
@@ -186,7 +187,7 @@ function notifyContainerd(me: ShimMemory, io: Io, event: ContainerdEvent): void 
 }
 
 function resumeTasks(me: ShimMemory, io: Io): void {
-  for (const spec of me.running ?? []) startTask({ context: { me, io }, event: { type: 'START_TASK', spec } });
+  for (const spec of me.running ?? []) startTask(me, io, spec);
   for (const spec of me.runningExecs ?? []) exec(me, io, spec.container, spec);
   // The clients of these commands are gone, so the shim reports no result for them.
   for (const command of me.execs.values()) command.isDone = true;
@@ -206,7 +207,15 @@ function report(me: ShimMemory, io: Io): void {
   notifyContainerd(me, io, { type: 'SHIM_TASKS', sandbox: me.sandbox, tasks, lastExec });
 }
 
-function startTask({ context: { me, io }, event: { spec } }: Args<'START_TASK'>): void {
+/** @source runc libcontainer/process_linux.go */
+const INIT_KILLED = 'container init was OOM-killed (memory limit too low?)';
+
+function createTask(me: ShimMemory, io: Io, spec: TaskSpec): void {
+  if (leavesRoomToStart(me, io, spec)) startTask(me, io, spec);
+  else notifyContainerd(me, io, { type: 'TASK_FAILED', container: spec.container, error: INIT_KILLED });
+}
+
+function startTask(me: ShimMemory, io: Io, spec: TaskSpec): void {
   if (spec.pidNamespace !== undefined) me.lastPid += PIDS_PER_START;
   const pid = firstPid(spec) + (spec.pidNamespace === undefined ? 1 : me.lastPid);
   const config: ContainerProcessConfig = {

@@ -145,7 +145,7 @@ export function taskLimits(limits: ContainerLimits, sandboxId: string): TaskLimi
   const { memoryLimitBytes, pod } = limits;
   if (pod === undefined) return { memoryLimitBytes, cpu: cpuOf(limits) };
   const cpu = { ...cpuOf(limits), slice: { name: sandboxId, ...cpuOf(pod) } };
-  return { memoryLimitBytes, podMemoryLimitBytes: pod.memoryLimitBytes, cpu };
+  return { memoryLimitBytes, cpu };
 }
 
 function cpuOf({ cpuLimitMillis, cpuRequestMillis }: ContainerLimits): CpuShare {

@@ -1,7 +1,7 @@
 /** Bash arrays: `a=(x y)`, `a[7]=z`, `declare -A m=([key]=value)`. */
 
 import { bytesOf } from '../../lib/bytes.ts';
-import { MAX_ITEMS, OutOfMemory } from '../memory.ts';
+import { checkItems, ITEM_BYTES, noteMemory } from '../memory.ts';
 import { type ShellArray, type ShellRun, type Task, withEntry, withName } from '../task.ts';
 import { specialList } from './special-variables.ts';
 import { resolveReference, throwIfReadonly } from './variables.ts';
@@ -50,7 +50,8 @@ export function setItems(run: ShellRun, given: string, items: ShellArray): void 
   const { task } = run;
   const name = resolveReference(task, given);
   throwIfReadonly(run, name);
-  if (items.values.size > MAX_ITEMS) throw new OutOfMemory();
+  checkItems(items.values.size);
+  for (const { length } of items.values.values()) noteMemory(run, ITEM_BYTES + length);
   task.vars.delete(name);
   // Copy the values once; from then on, this shell may change them in place.
   task.arrays = withEntry(task.arrays, name, { ...items, values: new Map(items.values) });
@@ -68,7 +69,8 @@ export function putItem(run: ShellRun, name: string, key: string, value: string 
   const isInserted = !isNamed && value !== undefined && Number(key) < next && !values.has(key);
   if (value === undefined) values.delete(key);
   else values.set(key, value);
-  if (values.size > MAX_ITEMS) throw new OutOfMemory();
+  checkItems(values.size);
+  noteMemory(run, ITEM_BYTES + (value?.length ?? 0));
   if (isInserted) {
     values = inOrder(values);
     run.me.burst += values.size >> 4;

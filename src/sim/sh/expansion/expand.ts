@@ -1,6 +1,6 @@
 /** Expands words to fields, texts and patterns. */
 
-import { MAX_ITEMS, OutOfMemory } from '../memory.ts';
+import { checkItems } from '../memory.ts';
 import type { WordNode } from '../parse/tree.ts';
 import type { ExpansionState, ShellRun } from '../task.ts';
 import { Expansion } from './expansion.ts';
@@ -23,7 +23,7 @@ export function expandFields(run: ShellRun, words: ExpansionState, word: WordNod
   expansion.addWord(word);
   const { fields } = expansion;
   for (const field of fields) words.fields.push(field);
-  if (words.fields.length > MAX_ITEMS) throw new OutOfMemory();
+  checkItems(words.fields.length);
   run.me.burst += fields.length >> 4;
 }
 

@@ -6,7 +6,7 @@
 
 import { readText } from '../files.ts';
 import { substituteProcess } from '../interpreter/process-substitution.ts';
-import { checkAllocation, MAX_ITEMS, OutOfMemory } from '../memory.ts';
+import { checkAllocation, checkItems } from '../memory.ts';
 import type { ArithmeticExpressionNode, ScriptNode, WordNode, WordPart } from '../parse/tree.ts';
 import { type ExpansionState, ShellError, type ShellRun } from '../task.ts';
 import { braces, unexpanded } from './braces.ts';
@@ -213,7 +213,7 @@ export class Expansion {
     const { run, fields, text, pattern } = this;
     if (pattern !== undefined) for (const name of expandGlob(run, pattern, text)) fields.push(name);
     else if (this.isOpen) fields.push(text);
-    if (fields.length > MAX_ITEMS) throw new OutOfMemory();
+    checkItems(fields.length);
     this.text = '';
     this.pattern = undefined;
     this.isOpen = false;

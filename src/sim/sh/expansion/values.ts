@@ -4,7 +4,7 @@
  */
 
 import { printError } from '../errors.ts';
-import { checkAllocation, MAX_VARIABLE_BYTES, OutOfMemory } from '../memory.ts';
+import { checkAllocation, MAX_VARIABLE_BYTES, noteAssignment, noteMemory, OutOfMemory } from '../memory.ts';
 import { quotedWord, unquotedWord } from '../parse/parsed-word.ts';
 import type { WordNode } from '../parse/tree.ts';
 import { newExpansionState, ShellError, type ShellRun, withName } from '../task.ts';
@@ -129,20 +129,22 @@ export function setVariable(run: ShellRun, given: string, text: string, appends 
     throwIfReadonly(run, name);
     const value = applyAttributes(run, name, text, appends ? getVariable(run, name) : undefined);
     if (restartSpecial(run, name, value)) return;
+    noteMemory(run, appends ? 0 : (task.vars.get(name)?.length ?? 0));
+    noteAssignment(run, text);
     task.vars.set(name, value);
     if (value.length > LARGE_VALUE) checkVariables(run, value);
     if (task.options.includes('a')) task.exported = withName(task.exported, name);
   }
 }
 
-/** Smaller values cannot fill the memory before the process has to rest, so they are not counted. */
+/** Smaller values cannot fill the memory before the process has to rest, so they are not checked. */
 const LARGE_VALUE = 65_536;
 
 function checkVariables({ me, task }: ShellRun, assigned: string): void {
   me.burst += assigned.length >> 16;
   let bytes = 0;
   for (const value of task.vars.values()) bytes += value.length;
-  if (bytes > MAX_VARIABLE_BYTES) throw new OutOfMemory();
+  if (bytes > MAX_VARIABLE_BYTES) throw new OutOfMemory(bytes);
 }
 
 /** Applies the attributes of `declare -i`, `-l`, `-u` and `-c` to a value. @param before  what `+=` adds it to */

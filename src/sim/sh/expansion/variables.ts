@@ -1,5 +1,6 @@
 /** Variables of the shell: their attributes, name references and scopes. */
 
+import { ITEM_BYTES, noteMemory } from '../memory.ts';
 import {
   type SavedVariable,
   ShellError,
@@ -117,6 +118,7 @@ export function changeGlobal(task: Task, name: string, change: () => void): void
 export function unsetVariable(run: ShellRun, name: string): void {
   const { task } = run;
   throwIfReadonly(run, name);
+  noteMemory(run, task.vars.get(name)?.length ?? ITEM_BYTES * (task.arrays.get(name)?.values.size ?? 0));
   const scope = task.frames
     .map((frame) => (frame.k === 'call' ? frame.locals : frame.k === 'command' ? frame.env : undefined))
     .findLast((known) => known?.has(name));

@@ -1,6 +1,7 @@
 /** Frames on the stack of a task. */
 
 import { restoreVariable } from '../expansion/variables.ts';
+import { noteMemory } from '../memory.ts';
 import { type CommandFrame, newExpansionState, type ShellRun, type Task, withEntry } from '../task.ts';
 
 export function commandFrame(node: CommandFrame['node'], fields: string[] = []): CommandFrame {
@@ -32,6 +33,7 @@ export function popFrame(run: ShellRun): void {
   const frame = task.frames.pop();
   switch (frame?.k) {
     case 'command':
+      if (frame.bufferBytes !== undefined) noteMemory(run, frame.bufferBytes);
       for (const [name, before] of frame.env ?? []) restoreVariable(task, name, before);
       if (frame.saved !== undefined) task.files = frame.saved;
       return;

@@ -15,6 +15,8 @@ export interface ProcessRow extends ProcessPart {
   readonly isTool: '' | 'tool' | 'itself';
   /** Its process in the simulation; undefined for one of the caller's own shell. */
   readonly process: string | undefined;
+  /** A worker or a job in a container, as the node sees it. `process` is the program that has started it. */
+  readonly isChild?: true;
   /** Id of the pod sandbox whose pause process it is. */
   readonly pauseOf?: string;
 }

@@ -10,7 +10,7 @@ import { ArithmeticError } from '../expansion/arithmetic.ts';
 import { expandText } from '../expansion/expand.ts';
 import { Substitution } from '../expansion/expansion.ts';
 import type { Host } from '../host.ts';
-import { OutOfMemory } from '../memory.ts';
+import { awaitsMemory, OutOfMemory } from '../memory.ts';
 import { returnToPrompt } from '../session.ts';
 import { breakPipe, hasInput, isFull } from '../streams.ts';
 import {
@@ -157,7 +157,7 @@ function runTask(run: ShellRun): void {
     } catch (error) {
       failed(run, frame, error);
     }
-    if (task.wait !== undefined || !me.tasks.has(task.pid) || me.burst > 2 * FREE_STEPS) return;
+    if (task.wait !== undefined || !me.tasks.has(task.pid) || me.burst > 2 * FREE_STEPS || awaitsMemory(me)) return;
     if (task.signals.length > 0 && (handleSignals(run) || isStopped(task))) return;
   }
 }
@@ -166,7 +166,7 @@ function runTask(run: ShellRun): void {
 function failed(run: ShellRun, frame: Frame, error: unknown): void {
   const { task } = run;
   if (error instanceof Substitution && 'words' in frame) {
-    const capture: Stream = { k: 'capture', text: '' };
+    const capture: Stream = { k: 'capture', text: '', dropsZeros: true };
     const child = fork(run, error.script.statements);
     if (child === undefined) return;
     child.files = [task.files[0], capture, ...task.files.slice(2)];
@@ -184,8 +184,8 @@ function failed(run: ShellRun, frame: Frame, error: unknown): void {
     return;
   }
   // The engine refuses a huge text or a deep recursion that no check has caught.
-  const problem =
-    error instanceof OutOfMemory || isStackOverflow(error) ? run.io.outOfMemory(run) : asShellError(error);
+  const thrown = isStackOverflow(error) ? new OutOfMemory(Number.POSITIVE_INFINITY) : error;
+  const problem = thrown instanceof OutOfMemory ? run.io.outOfMemory(run, thrown.neededBytes) : asShellError(thrown);
   if (problem === undefined) return;
   if (!(problem instanceof ShellError)) throw error;
   const outer = run.me.tasks.get(task.parent)?.frames.at(-1);

@@ -3,7 +3,7 @@
 import { checkLimit, LimitError } from '../../lib/limit.ts';
 import { allows, readText, realPath, stat } from '../files.ts';
 import { isThrottled } from '../interpreter/scheduler.ts';
-import { OutOfMemory } from '../memory.ts';
+import { awaitsMemory, holdBuffer, NOTABLE_BYTES, OutOfMemory } from '../memory.ts';
 import { close, deviceText, isFull, keepOpen, MAX_BUFFERED, openFile, PIPE_SIZE, partnerOf, read } from '../streams.ts';
 import type { ShellRun, Wait } from '../task.ts';
 import { type Tool, TURN } from '../tool.ts';
@@ -30,6 +30,8 @@ export interface Filter<State extends object> {
   readonly missing?: number;
   /** The tool needs its whole input before it prints anything. */
   readonly gathers?: true;
+  /** How much of its input the real tool keeps in memory. By default, that is the unfinished line. */
+  keeps?(state: State, reading: InputState): number;
   /** The tool prints its input. A terminal shows nothing for the zeros that fill a large file, so they are skipped. */
   readonly copies?: true;
   begin(run: ShellRun, args: readonly string[], name: string): number | (State & { readonly files: readonly string[] });
@@ -95,7 +97,8 @@ function readFile<State extends object>(
     kind.fileBegins?.(run, state, file);
     const isPipe = !isInput && stat(run, file)?.kind === 'fifo';
     const skipsZeros = kind.copies === true && isOnMachine(run) && run.task.files[1]?.k === 'console';
-    if (isPipe || (!isInput && !skipsZeros && isSparse(run, file))) {
+    const fillsMemory = kind.keeps !== undefined && !isOnMachine(run) && sizeAt(run, file) >= NOTABLE_BYTES;
+    if (isPipe || (!isInput && (fillsMemory || (!skipsZeros && isSparse(run, file))))) {
       const stream = openFile(run, file, 'read');
       if (typeof stream === 'string') return undefined;
       reading.fd = keepOpen(run, stream);
@@ -133,14 +136,16 @@ function readFile<State extends object>(
     if (hasEnough || isLast) break;
     if (endless !== undefined && (kind.gathers === true || reading.rest.length > MAX_LINE_LENGTH)) {
       // The tool waits for an end that never comes, and runs out of memory.
-      throw new OutOfMemory();
+      throw new OutOfMemory(Number.POSITIVE_INFINITY);
     }
     // Nothing limits a process on a machine, so it must not read a device for ever.
     const countsSize = kind.gathers === true || (endless !== undefined && isOnMachine(run));
     reading.gathered = (countsSize ? reading.gathered : 0) + (text?.length ?? 0);
     if (Math.max(reading.rest.length, countsSize ? reading.gathered : 0) > MAX_BUFFERED)
       throw new LimitError(`${name} with more than 128 MB at once`);
-    const canContinue = run.task.signals.length === 0 && !isFull(run, run.task.files[1]) && !isThrottled(run.me);
+    holdBuffer(run, kind.keeps?.(state, reading) ?? reading.rest.length);
+    const mustPause = isThrottled(run.me) || awaitsMemory(run.me);
+    const canContinue = run.task.signals.length === 0 && !isFull(run, run.task.files[1]) && !mustPause;
     if (endless === undefined && canContinue) continue;
     run.me.burst += isLarge || endless === 'zero' ? 5 : 50;
     return TURN;
@@ -176,8 +181,12 @@ function isReadable<State extends object>(
 
 /** Whether a file is sparse: larger than its stored content. The rest reads as zeros. */
 function isSparse(run: ShellRun, file: string): boolean {
-  const size = run.io.fileSize(realPath(run, file) ?? '');
+  const size = sizeAt(run, file);
   return size > 0 && size > (readText(run, file)?.length ?? 0);
+}
+
+function sizeAt(run: ShellRun, file: string): number {
+  return run.io.fileSize(realPath(run, file) ?? '');
 }
 
 /** Large files are read in larger pieces, which cost less. */

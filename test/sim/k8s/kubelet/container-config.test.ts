@@ -129,8 +129,8 @@ describe('the sandbox of a pod', () => {
       const { pids, stdin, tty, mounts } = node.container(name).config;
       return [pids, stdin, tty, mounts.map(({ containerPath }) => containerPath).join(' ')];
     };
-    expect(shown('plain')).toEqual([undefined, false, undefined, '/etc/hosts /etc/resolv.conf /dev/termination-log']);
-    expect(shown('web')).toEqual(['NODE', true, true, '/etc/hosts /etc/resolv.conf /dev/shm /dev/termination-log']);
+    expect(shown('plain')).toEqual([undefined, false, undefined, '/etc/hosts /dev/termination-log']);
+    expect(shown('web')).toEqual(['NODE', true, true, '/etc/hosts /dev/shm /dev/termination-log']);
     expect(shown('shared')[0]).toBe('POD');
   });
 

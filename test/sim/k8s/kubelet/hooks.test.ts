@@ -173,7 +173,7 @@ describe('the termination of a pod', () => {
     const node = new LoneKubelet().start().remove('pods/web').run(3);
     expect(node.calls('StopContainer')).toMatchObject([{ timeoutSeconds: 2 }]);
     expect(node.runtime.sandboxes.size).toBe(0);
-    expect(node.read('/var/lib/kubelet/pods/web/resolv.conf')).toBeUndefined();
+    expect(node.read('/var/lib/kubelet/pods/web/etc-hosts')).toBeUndefined();
   });
 
   it.each([

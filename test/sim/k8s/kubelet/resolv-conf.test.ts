@@ -13,19 +13,25 @@ const pod = (spec: Partial<Pod['spec']>): Pod => ({
 describe("a pod's resolv.conf", () => {
   it("takes the node's last search line and all of its options", () => {
     const node = 'search old\n  nameserver 192.0.2.1\nsearch lan. .\noptions ndots:2\noptions edns0 ndots:3\n';
-    expect(resolvConf(node, pod({ dnsPolicy: 'Default' }), CONFIG).text).toBe(
-      'search lan\nnameserver 192.0.2.1\noptions ndots:3 edns0\n',
-    );
+    expect(resolvConf(node, pod({ dnsPolicy: 'Default' }), CONFIG).dns).toEqual({
+      searches: ['lan'],
+      servers: ['192.0.2.1'],
+      options: ['ndots:3', 'edns0'],
+    });
   });
 
   it('names localhost if the kubelet has no file', () => {
-    expect(resolvConf(undefined, pod({ hostNetwork: true }), CONFIG).text).toBe('search .\nnameserver 127.0.0.1\n');
+    expect(resolvConf(undefined, pod({ hostNetwork: true }), CONFIG).dns).toEqual({
+      searches: ['.'],
+      servers: ['127.0.0.1'],
+      options: [],
+    });
   });
 
   it('has at most 32 search domains', () => {
     const searches = Array.from({ length: 32 }, (_, i) => `d${i}`);
-    const { text, problems } = resolvConf('', pod({ dnsConfig: { searches } }), CONFIG);
-    expect(text).toMatch(/^search shop.svc.cluster.local .* d28\n/);
+    const { dns, problems } = resolvConf('', pod({ dnsConfig: { searches } }), CONFIG);
+    expect(dns.searches.join(' ')).toMatch(/^shop.svc.cluster.local .* d28$/);
     expect(problems).toEqual([['DNSConfigForming', expect.stringContaining('Search Line limits were exceeded')]]);
   });
 });

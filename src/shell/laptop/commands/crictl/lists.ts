@@ -206,11 +206,19 @@ async function printStats(flags: GivenFlags, io: CommandIo): Promise<void> {
       cpu: { usageCoreNanoSeconds: { value: String(Math.round(cpuSeconds * 1e9)) } },
       memory: { workingSetBytes: { value: String(Math.round(memoryBytes)) } },
     }),
-    heading: ['CONTAINER', 'NAME', 'CPU %', 'MEM', 'DISK', 'INODES'],
+    heading: ['CONTAINER', 'NAME', 'CPU %', 'MEM', 'DISK', 'INODES', 'SWAP'],
     rows({ id, labels, cpuSeconds, memoryBytes }) {
       const usedSeconds = cpuSeconds - (before.find((earlier) => earlier.id === id)?.cpuSeconds ?? 0);
       return [
-        [short(id), nameIn(labels), ((usedSeconds * 100_000) / sampleMs).toFixed(2), sizeText(memoryBytes), '0B', '0'],
+        [
+          short(id),
+          nameIn(labels),
+          ((usedSeconds * 100_000) / sampleMs).toFixed(2),
+          sizeText(memoryBytes),
+          '0B',
+          '0',
+          '0B',
+        ],
       ];
     },
   };

@@ -44,8 +44,11 @@ export function whyIgnoredManifest(context: Investigation, host: string): Findin
  * @param program  only if its usual manifest is the one that is ignored
  */
 export function whyTwoManifests(context: Investigation, host: string, program?: string): Finding | undefined {
-  for (const [path, { hiddenBy }] of kubeletOf(context, host)?.manifests ?? []) {
-    if (hiddenBy === undefined || (program !== undefined && path !== `${MANIFESTS}/${program}.yaml`)) continue;
+  for (const [hidden, manifest] of kubeletOf(context, host)?.manifests ?? []) {
+    if (manifest.hiddenBy === undefined) continue;
+    // A file that was just edited wins only until the next scan.
+    const [path = '', hiddenBy = ''] = [hidden, manifest.hiddenBy].sort();
+    if (program !== undefined && path !== `${MANIFESTS}/${program}.yaml`) continue;
     const isOriginal = /\/(etcd|kube-(apiserver|scheduler|controller-manager))\.yaml$/.test(hiddenBy);
     return finding(
       { kind: 'twoManifests', subject: machineRef(host), ignored: path, used: hiddenBy },

@@ -51,6 +51,7 @@ export interface EvidenceKinds {
   portNames: { subject: Ref; names: string };
   logsAreGone: NoEvidence;
   memoryLimit: { container: string; limit: string };
+  filesInMemory: { used: string; places: string };
   lastLineOf: { subject: Ref; error: string };
   schedulersRun: { names: string };
   pointsNowhere: { field: string; target: Ref; namespace: string; isOptional: boolean; others: string };

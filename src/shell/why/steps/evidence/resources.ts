@@ -1,11 +1,12 @@
 /** Tells where the requests and limits of a pod come from, and what fills a quota. */
 
+import { filesInMemory } from '../../../../sim/cluster/observe/memory-shortages.ts';
 import { objectsOf } from '../../../../sim/cluster/observe/objects.ts';
 import type { KubeObject, Pod } from '../../../../sim/k8s/api/types.ts';
 import { has, integer, objects, record, text } from '../../../../sim/lib/fields.ts';
 import { fact } from '../../core/facts.ts';
 import type { Finding, Investigation } from '../../core/finding.ts';
-import { isKind } from '../../core/finding.ts';
+import { isKind, machineOfNode } from '../../core/finding.ts';
 import { refTo } from '../../core/object-refs.ts';
 import { topOwnerOf } from '../../readers/owners.ts';
 import { kubectl } from '../../readers/places.ts';
@@ -66,8 +67,20 @@ export function aboutMemoryLimit(context: Investigation, pod: Pod, container: st
       ? ofRange
       : fact(describe, { kind: 'memoryLimit', container, limit }),
     ...(limit.endsWith('m') ? [fact(describe, { kind: 'milliBytes' })] : []),
+    ...aboutFilesInMemory(context, pod),
   ];
 }
+
+function aboutFilesInMemory(context: Investigation, pod: Pod): Finding[] {
+  const full = [...filesInMemory(context.state, machineOfNode(context, pod.spec.nodeName), pod)].filter(
+    ([, bytes]) => bytes >= MEBIBYTE,
+  );
+  const used = `${Math.round(full.reduce((sum, [, bytes]) => sum + bytes, 0) / MEBIBYTE)}Mi`;
+  const places = full.map(([path]) => path).join(', ');
+  return full.length === 0 ? [] : [fact(kubectl('describe', pod), { kind: 'filesInMemory', used, places })];
+}
+
+const MEBIBYTE = 2 ** 20;
 
 /** A container with only a limit requests as much. */
 export function requestsFromLimits(context: Investigation, pod: KubeObject, resource: string): readonly Finding[] {

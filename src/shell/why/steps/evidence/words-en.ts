@@ -76,6 +76,8 @@ export const evidenceEnglish: Sentences<EvidenceKinds> = {
   logsAreGone:
     'With restartPolicy: OnFailure its pod was deleted, and the log with it. restartPolicy: Never keeps both.',
   memoryLimit: ({ container, limit }) => `Container ${container} has a memory limit of ${limit}.`,
+  filesInMemory: ({ used, places }) =>
+    `Files in memory (${places}) take ${used} and count against that limit. A restart does not free them; deleting the pod does.`,
   lastLineOf: ({ subject, error }) => `Last log line of ${subject}: ${error}`,
   schedulersRun: ({ names }) => `The schedulers that run: ${names || 'none'}.`,
   pointsNowhere: ({ field, target, namespace, isOptional, others }) =>

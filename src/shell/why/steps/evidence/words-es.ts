@@ -78,6 +78,8 @@ export const evidenceSpanish: Sentences<EvidenceKinds> = {
     `${subject} ${names === '' ? 'no da nombre a ningún puerto' : `da a sus puertos los nombres ${names}`}.`,
   logsAreGone: 'Con restartPolicy: OnFailure se borró su pod, y con él el log. restartPolicy: Never conserva ambos.',
   memoryLimit: ({ container, limit }) => `El contenedor ${container} tiene un límite de memoria de ${limit}.`,
+  filesInMemory: ({ used, places }) =>
+    `Los archivos en memoria (${places}) ocupan ${used} y cuentan para ese límite. Un reinicio no los libera; borrar el pod, sí.`,
   lastLineOf: ({ subject, error }) => `Última línea del log de ${subject}: ${error}`,
   schedulersRun: ({ names }) => `Schedulers en ejecución: ${names || 'ninguno'}.`,
   pointsNowhere: ({ field, target, namespace, isOptional, others }) =>

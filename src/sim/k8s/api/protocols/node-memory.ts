@@ -20,11 +20,9 @@ export interface ContainerMemory {
 
 export interface PodMemory {
   readonly uid: string;
-  /** For all its containers together; 0: no limit. */
-  limitBytes: number;
   /** The running ones, by id. */
   readonly containers: Map<string, ContainerMemory>;
-  /** Files on a tmpfs that no running container has written. */
+  /** Files on a tmpfs that no running container has written. They still count for the pod. */
   leftBytes: number;
   /** The containers that the OOM killer has killed, until the shim has seen their exit. */
   readonly killed: Set<string>;
@@ -94,6 +92,14 @@ export function pagedBytes(bytes: number): number {
 export function podBytes({ containers, leftBytes }: PodMemory): number {
   const parts = [leftBytes, ...[...containers.values()].map(containerBytes)];
   return parts.reduce((sum, bytes) => sum + pagedBytes(bytes), 0);
+}
+
+/** The files in memory that the ended containers of a pod have left. */
+export function leftBytesOf(memory: NodeMemory | undefined, uid: string): number {
+  return [...(memory?.pods.values() ?? [])].reduce(
+    (sum, pod) => sum + (pod.uid === uid ? pagedBytes(pod.leftBytes) : 0),
+    0,
+  );
 }
 
 /** By the pod's UID. */

@@ -15,7 +15,7 @@ import { isUsed } from '../volumes/mount-checks.ts';
 import { leavesVolume, mountSource, podDirectory, volumeGroups } from '../volumes/volumes.ts';
 import { type EnvironmentView, environmentOf, expandReferences, type VolumeReader } from './environment.ts';
 import { oomScoreAdjust } from './oom-score.ts';
-import { type DnsProblem, resolvConf } from './resolv-conf.ts';
+import { resolvConf } from './resolv-conf.ts';
 import { rootProblem, securityFields } from './security-context.ts';
 import { expectedOf } from './stand-in-behaviour.ts';
 
@@ -26,7 +26,7 @@ export type ContainerConfigResult =
   | { readonly ok: true; readonly config: ContainerConfig }
   | { readonly ok: false; readonly error: string };
 
-export function sandboxConfig(worker: PodWorker, config: KubeletConfig): SandboxConfig {
+export function sandboxConfig(io: Io, worker: PodWorker, config: KubeletConfig): SandboxConfig {
   const { pod } = worker;
   const { name, namespace = 'default', labels = {}, annotations = {} } = pod.metadata;
   return {
@@ -46,6 +46,7 @@ export function sandboxConfig(worker: PodWorker, config: KubeletConfig): Sandbox
       'io.kubernetes.pod.uid': worker.uid,
     },
     annotations,
+    dns: dnsOf(io, pod, config).dns,
     logDirectory: logDirectory(pod),
     portMappings: hostPortsOf(pod).map(({ hostPort = 0, containerPort, protocol = 'TCP', hostIP = '' }) => ({
       hostPort,
@@ -106,8 +107,6 @@ export function containerConfig(
   const covered = (path: string) => mounts.some(({ containerPath }) => containerPath === path);
   if (!covered('/etc/hosts'))
     mounts.push({ containerPath: '/etc/hosts', hostPath: `${directory}/etc-hosts`, readOnly: false });
-  if (!covered('/etc/resolv.conf'))
-    mounts.push({ containerPath: '/etc/resolv.conf', hostPath: `${directory}/resolv.conf`, readOnly: false });
   if (pod.spec['hostIPC'] === true && !covered('/dev/shm'))
     mounts.push({ containerPath: '/dev/shm', hostPath: '/dev/shm', readOnly: false });
   const log = terminationLog(worker.uid, spec.name, container.attempt);
@@ -197,13 +196,9 @@ function pidsOf({ pod, containers }: PodWorker, spec: Container): Pick<Container
   return target === undefined ? {} : { pids: { target } };
 }
 
-/** All containers of the pod share the file. */
-export function writeResolvConf(io: Io, worker: PodWorker, config: KubeletConfig): readonly DnsProblem[] {
-  const { pod } = worker;
-  const directory = podDirectory(worker.uid);
-  const dns = resolvConf(config.resolvConf === '' ? undefined : (io.readFile(config.resolvConf) ?? ''), pod, config);
-  io.writeFile(`${directory}/resolv.conf`, dns.text);
-  return dns.problems;
+/** The runtime writes them into the /etc/resolv.conf that all containers of the sandbox share. */
+export function dnsOf(io: Io, pod: Pod, config: KubeletConfig): ReturnType<typeof resolvConf> {
+  return resolvConf(config.resolvConf === '' ? undefined : (io.readFile(config.resolvConf) ?? ''), pod, config);
 }
 
 /** Runs for each new container, so changes that a container made to /etc/hosts do not survive a restart. */

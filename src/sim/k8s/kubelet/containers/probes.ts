@@ -77,7 +77,10 @@ export function probeDue(
   const probe = spec === undefined ? undefined : probeOf(spec, event.probe);
   if (spec === undefined || probe === undefined) return;
   takeTick(io, state);
-  runProbe(me, io, pod, container, spec, event.probe, probe);
+  // Probes pause while the node's clock stands before the container's start.
+  if (io.wallMs() + 1_000 < (container.current?.startedAtMs ?? 0))
+    continueProbing(io, pod, container, event.probe, state);
+  else runProbe(me, io, pod, container, spec, event.probe, probe);
 }
 
 /** Handles the reply to a network probe. */

@@ -1,4 +1,5 @@
 /** A pod's /etc/resolv.conf, from its `dnsPolicy` and `dnsConfig` and the node's file. @source pkg/kubelet/network/dns/dns.go */
+import type { DnsConfig } from '../../api/protocols/cri.ts';
 import type { Pod } from '../../api/types.ts';
 import type { KubeletConfig } from '../config/config.ts';
 
@@ -21,7 +22,7 @@ export function resolvConf(
   nodeFile: string | undefined,
   pod: Pod,
   config: Pick<KubeletConfig, 'clusterDns' | 'clusterDomain'>,
-): { readonly text: string; readonly problems: readonly DnsProblem[] } {
+): { readonly dns: DnsConfig; readonly problems: readonly DnsProblem[] } {
   const problems: DnsProblem[] = [];
   const base = settingsOfPolicy(nodeFile, pod, config, problems);
   const extra = pod.spec.dnsConfig;
@@ -40,12 +41,7 @@ export function resolvConf(
   }
   const ownOptions = (extra?.options ?? []).map(({ name = '', value }) => (value ? `${name}:${value}` : name));
   const options = new Map([...base.options, ...ownOptions].map((option) => [option.split(':')[0], option]));
-  const lines = [
-    ...(searches.length === 0 ? [] : [`search ${searches.join(' ')}`]),
-    ...nameservers.map((ip) => `nameserver ${ip}`),
-    ...(options.size === 0 ? [] : [`options ${[...options.values()].join(' ')}`]),
-  ];
-  return { text: `${lines.join('\n')}\n`, problems };
+  return { dns: { servers: nameservers, searches, options: [...options.values()] }, problems };
 }
 
 function settingsOfPolicy(

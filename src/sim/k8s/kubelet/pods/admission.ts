@@ -48,6 +48,12 @@ export function admit(me: KubeletMemory, worker: PodWorker): Rejection | { reado
   return { reason: 'UnexpectedAdmissionError', message };
 }
 
+/** What a real kubelet would hold against a running pod after a restart. It has then not measured any pressure yet. */
+export function laterRejection(me: KubeletMemory, worker: PodWorker): Rejection | undefined {
+  const lacking = isCritical(worker) ? [] : shortages(me, podInForce(worker).spec, othersThan(me, worker));
+  return sysctls(me, worker) ?? outOf(lacking) ?? affinity(me, worker);
+}
+
 function mayPreempt(critical: PodWorker, other: PodWorker): boolean {
   return !isCritical(other) || (critical.pod.spec.priority ?? -Infinity) > (other.pod.spec.priority ?? Infinity);
 }

@@ -31,7 +31,7 @@ export function forgetPod(me: KubeletMemory, io: Io, worker: PodWorker): void {
 /** Starts a static pod whose manifest was restored while the old pod was terminating. */
 function restartStaticPod(me: KubeletMemory, io: Io, uid: string): void {
   for (const [path, manifest] of me.manifests) {
-    if (manifest.uid !== uid) continue;
+    if (manifest.uid !== uid || manifest.hiddenBy !== undefined) continue;
     me.manifests.delete(path);
     setTimer(io, 'manifests', 0, { type: 'READ_MANIFESTS' });
   }

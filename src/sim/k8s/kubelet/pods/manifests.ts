@@ -33,14 +33,15 @@ export function watchManifests(me: KubeletMemory, io: Io): void {
   readManifests(me, io);
 }
 
-export function readManifests(me: KubeletMemory, io: Io): void {
+/** @param edited  the file that has just changed; none for the regular scan */
+export function readManifests(me: KubeletMemory, io: Io, edited?: string): void {
   const { config } = me;
   if (config === undefined || config.staticPodPath + config.staticPodUrl === '') return;
   setTimer(io, 'manifests', config.fileCheckMs * MILLISECOND, { type: 'READ_MANIFESTS' });
   const [, host, port = ':80', path = '/'] = /^http:\/\/([^/:]+)(:\d+)?(\/.*)?$/.exec(config.staticPodUrl) ?? [];
   if (host !== undefined) io.request(host + port, { method: 'GET', path }, { tag: MANIFEST, timeoutMs: 10_000 });
   else if (config.staticPodUrl !== '') klog(io, 'E', 'http.go:74', `not simulated: ${config.staticPodUrl}`);
-  compareManifests(me, io, config);
+  compareManifests(me, io, config, edited);
 }
 
 export function handleManifestReply(me: KubeletMemory, io: Io, event: ReplyEvent<unknown, PodResponse>): void {
@@ -58,11 +59,16 @@ export function handleManifestReply(me: KubeletMemory, io: Io, event: ReplyEvent
 }
 
 /** Adds, updates and removes static pods after a change of the manifests. */
-function compareManifests(me: KubeletMemory, io: Io, config: KubeletConfig): void {
+function compareManifests(me: KubeletMemory, io: Io, config: KubeletConfig, edited = ''): void {
   const texts = manifestTexts(me, io, config);
+  // The edited file is read after all others, so it wins until the next scan.
+  const editedText = texts.get(edited);
+  if (editedText !== undefined && texts.delete(edited)) texts.set(edited, editedText);
   const isKnown = ([path, text]: readonly [string, string]) => {
     const known = me.manifests.get(path);
-    return known?.text === text && known.uid !== '';
+    const hiddenBy = known?.hiddenBy;
+    const winsNow = hiddenBy !== undefined && (edited === '' ? hiddenBy < path : edited === path);
+    return known?.text === text && known.uid !== '' && !winsNow;
   };
   if (texts.size !== me.manifests.size || ![...texts].every(isKnown)) applyManifests(me, io, texts, config.nodeName);
   me.manifestsRead = config.staticPodUrl === '' || me.urlManifest !== undefined;
@@ -88,7 +94,7 @@ function manifestTexts(me: KubeletMemory, io: Io, { staticPodPath, staticPodUrl 
   return me.urlManifest === undefined ? texts : texts.set(staticPodUrl, me.urlManifest);
 }
 
-/** The kubelet keeps its pods by namespace and name, so of several files with the same pod the last one counts. */
+/** The kubelet keeps its pods by namespace and name, so of several files with the same pod the one that it has read last counts. */
 function applyManifests(me: KubeletMemory, io: Io, texts: ReadonlyMap<string, string>, nodeName: string): void {
   const before = new Set(
     [...me.manifests.values()].flatMap(({ uid, hiddenBy }) => (hiddenBy === undefined ? uid : [])),

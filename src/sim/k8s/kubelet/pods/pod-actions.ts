@@ -5,11 +5,11 @@ import { hasDeviceClaims, NO_ALLOCATION } from '../../api/pods/devices.ts';
 import { klog } from '../../client/klog.ts';
 import type { KubeletConfig } from '../config/config.ts';
 import {
+  dnsOf,
   hostnameProblem,
   runtimeClassOf,
   runtimeClassProblem,
   sandboxConfig,
-  writeResolvConf,
 } from '../containers/container-config.ts';
 import { startTickers } from '../containers/probe-timers.ts';
 import { runContainer } from '../containers/run-container-chart.ts';
@@ -82,7 +82,11 @@ export function runSandbox(context: PodContext): void {
     return;
   }
   pod.sandboxAttempt++;
-  criRequest<'RunPodSandbox'>(io, { method: 'RunPodSandbox', config: sandboxConfig(pod, config) }, { uid: pod.uid });
+  criRequest<'RunPodSandbox'>(
+    io,
+    { method: 'RunPodSandbox', config: sandboxConfig(io, pod, config) },
+    { uid: pod.uid },
+  );
 }
 
 function sandboxProblem({ me, io, pod }: PodContext, config: KubeletConfig): string | undefined {
@@ -96,7 +100,7 @@ function sandboxProblem({ me, io, pod }: PodContext, config: KubeletConfig): str
 
 export function sandboxReady(me: KubeletMemory, io: Io, pod: PodWorker): void {
   if (me.config === undefined) return;
-  for (const [reason, message] of writeResolvConf(io, pod, me.config))
+  for (const [reason, message] of dnsOf(io, pod.pod, me.config).problems)
     recordPodEvent(me, io, pod, 'Warning', reason, message);
 }
 

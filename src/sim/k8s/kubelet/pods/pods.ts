@@ -15,17 +15,17 @@ import { RESTART_COUNT } from '../containers/container-config.ts';
 import { requestSync } from '../containers/probe-timers.ts';
 import type { KubeletMemory } from '../memory.ts';
 import { environmentView } from '../objects.ts';
-import { recordPodEvent } from '../record.ts';
+import { recordPodEvent, tellLimit } from '../record.ts';
 import { adoptInto } from '../relist.ts';
 import { criRequest } from '../runtime.ts';
 import { setTimer } from '../timers.ts';
 import { releasePodFiles } from '../volumes/remote-unmount.ts';
 import { setUpVolumes, showsMetadata } from '../volumes/volumes.ts';
-import { admit } from './admission.ts';
+import { admit, laterRejection } from './admission.ts';
 import { makeClaimDirectories, withStandIns } from './copied-pods.ts';
 import { forgetPod } from './forget-pod.ts';
 import { mirrorChanged, mirrorGone, reconcileMirror, removeMirror } from './mirrors.ts';
-import { armRelist, checkSandbox, progress, sandboxReady } from './pod-actions.ts';
+import { armRelist, checkSandbox, progress } from './pod-actions.ts';
 import { resourcesChanged, resumeResize } from './resize.ts';
 import { expectReturn } from './returning-pods.ts';
 import { sendToContainer, sendToPod, settle } from './run-pod-chart.ts';
@@ -105,13 +105,14 @@ export function addPod(me: KubeletMemory, io: Io, pod: Pod, isStatic: boolean): 
     }
   }
   if (adopted !== undefined) {
+    const isRestart = !isOver && me.copy === undefined && me.savedContainers === undefined;
+    const reason = isRestart ? laterRejection(me, worker)?.reason : undefined;
+    if (reason !== undefined) tellLimit(io, worker, `a restarted kubelet's rejection of this running pod (${reason})`);
     adoptInto(me, io, worker, adopted);
     // The list dates from the kubelet's start, which may be long ago if the API server was unreachable.
     me.relist.add(worker.uid);
     armRelist(me, io);
     checkSandbox(io, worker);
-    // No kubelet has written the files of a pod that crictl started.
-    if (adopted.sandboxes.some(({ config }) => config.isManual)) sandboxReady(me, io, worker);
   }
   if (isOver && adopted === undefined) {
     worker.finished = true;

@@ -8,9 +8,10 @@ import { objects } from '../../../lib/fields.ts';
 import { semanticEqual } from '../../api/equal.ts';
 import { aggregateText } from '../../api/field-error.ts';
 import type { CgroupLimits, ContainerLimits, ContainerStats, CriResult } from '../../api/protocols/cri.ts';
+import { leftBytesOf, nodeMemory } from '../../api/protocols/node-memory.ts';
 import { podCgroups } from '../../api/protocols/pod-cgroups.ts';
 import type { KubeletMemory } from '../memory.ts';
-import { recordPodEvent } from '../record.ts';
+import { recordPodEvent, tellLimit } from '../record.ts';
 import { type CriTag, criRequest } from '../runtime.ts';
 import { containerLimits, currentPodLimits, podCgroupLimits } from './pod-cgroup.ts';
 import {
@@ -65,7 +66,11 @@ export function resizeCgroups(
     criRequest<'ListContainerStats'>(io, request, { uid: worker.uid, detail: 'resize' }, 10_000);
     return;
   }
-  const problem = stats && memoryProblem({ has, wants }, changes, stats);
+  const problem = stats && memoryProblem({ has, wants }, changes, stats, leftBytesOf(nodeMemory(io), worker.uid));
+  const hasOwnLimit = ({ container }: Change) =>
+    containerSpec(worker.pod, container.name)?.resources?.limits?.['memory'] !== undefined;
+  if (problem !== undefined && !changes.filter(lowersMemory).some(hasOwnLimit))
+    tellLimit(io, worker, "the OOM kill when only a pod's own memory limit falls below its usage; the resize waits");
   if (problem !== undefined) fail(me, io, worker, problem);
   else apply(me, io, worker, wants, changes);
 }
@@ -154,8 +159,9 @@ function memoryProblem(
   pod: Pick<Change, 'has' | 'wants'>,
   changes: readonly Change[],
   stats: readonly ContainerStats[],
+  leftBytes: number,
 ): string | undefined {
-  const total = stats.reduce((sum, { memoryBytes }) => sum + memoryBytes, 0);
+  const total = stats.reduce((sum, { memoryBytes }) => sum + memoryBytes, leftBytes);
   const problem = (who: string, change: Pick<Change, 'has' | 'wants'>, used: number) =>
     lowersMemory(change) && used >= change.wants.memoryLimitBytes
       ? [`attempting to set ${who} memory limit (${change.wants.memoryLimitBytes}) below current usage (${total})`]

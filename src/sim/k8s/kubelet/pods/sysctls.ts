@@ -19,7 +19,7 @@ export function sysctlsOf({ spec }: Pod): Readonly<Record<string, string>> {
   return Object.fromEntries(given.map(({ name, value }) => [name.replaceAll('/', '.'), value]));
 }
 
-const NUMBERS = /^\s*(-?\d+(\s+|$))*$/;
+const NUMBERS = /^\s*(\d+(\s+|$))*$/;
 
 /** A real pod gets no sandbox if a parameter that takes numbers is given something else. */
 export function sysctlValueProblem(pod: Pod): string | undefined {

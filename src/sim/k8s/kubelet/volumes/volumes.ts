@@ -171,8 +171,13 @@ function setUp(io: Io, worker: PodWorker, volume: Volume, view: EnvironmentView)
   const payload = sources && payloadOf(worker, volume, sources, view);
   if (typeof payload === 'string') return payload;
   const isNew = io.readNode(directory) === undefined;
-  if (isNew) makeDirectory(io, directory, isInMemory(volume) ? 0o1777 : 0o777);
-  if (volume.emptyDir?.['medium'] === 'Memory' && io.tmpfsBytes(directory) === undefined)
+  if (isNew) {
+    makeDirectory(io, directory, isInMemory(volume) ? 0o1777 : 0o777);
+    // The other plugins wrap an emptyDir, which notes that it is ready.
+    const name = sources === undefined ? volume.name : `wrapped_${volume.name}`;
+    io.writeFile(`${podDirectory(worker.uid)}/plugins/kubernetes.io~empty-dir/${name}/ready`, '');
+  }
+  if (volume.emptyDir?.['medium'] === 'Memory' && io.tmpfsOf(directory) === undefined)
     io.mountTmpfs(directory, tmpfsRoom(podInForce(worker), volume, view));
   if (payload === undefined) {
     if (isNew && group !== undefined) giveToGroup(io, directory, group, false);

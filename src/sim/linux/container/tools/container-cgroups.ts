@@ -1,5 +1,6 @@
 /** The cgroups that a container sees: its own, or the node's through a hostPath, after chroot, or if it is privileged. */
 
+import { nodeMemory } from '../../../k8s/api/protocols/node-memory.ts';
 import { podCgroups } from '../../../k8s/api/protocols/pod-cgroups.ts';
 import type { Io } from '../../../kernel/io.ts';
 import { type ProcessRow, processes } from '../../../sh/interpreter/process-list.ts';
@@ -67,5 +68,6 @@ function machineOf(io: Io): CgroupMachine {
     processes: io.processes,
     containerd,
     slices: podCgroups(io),
+    memory: nodeMemory(io),
   };
 }

@@ -10,6 +10,7 @@ import { read, write } from '../../../sh/streams.ts';
 import type { IncomingRequest, Stream } from '../../../sh/task.ts';
 import { INPUT, TURN } from '../../../sh/tool.ts';
 import { fail, notSimulated, readOptions, usage } from '../../../sh/tools/options.ts';
+import { mayListen } from '../confinement.ts';
 import type { ContainerRun, ContainerTool } from '../container-run.ts';
 
 /** The text of a request, as it is sent. */
@@ -60,6 +61,7 @@ export const ncListener: ContainerTool<ListenerState> = {
     if (typeof options === 'number') return options;
     const port = Number(options.get('p') ?? options.rest.at(-1));
     if (!(port > 0 && port < 65_536)) return usage(run, 'nc');
+    if (!mayListen(run.me.config, port)) return fail(run, 'nc: bind: Permission denied');
     if (!run.io.listen(port, { maySpeakFirst: true })) return fail(run, 'nc: bind: Address already in use');
     return { port, command, isLasting: options.has('k'), asked: undefined, output: undefined, pid: 0 };
   },
@@ -183,6 +185,7 @@ export const httpd: ContainerTool<HttpdState> = {
     const home = options.get('h') ?? run.task.cwd;
     if (stat(run, home)?.kind !== 'directory')
       return fail(run, `httpd: can't change directory to '${home}': No such file or directory`);
+    if (!mayListen(run.me.config, port)) return fail(run, 'httpd: bind: Permission denied');
     if (!run.io.listen(port)) return fail(run, 'httpd: bind: Address already in use');
     return { port, home, hasStarted: true };
   },

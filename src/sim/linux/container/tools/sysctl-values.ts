@@ -1,5 +1,11 @@
 /** The kernel parameters that a container sees. */
-import { SYSCTL, USUAL_PARAMETERS } from '../../../lib/linux/kernel-parameters.ts';
+import {
+  isOfMachine,
+  parameterPath,
+  SYSCTL,
+  TUNABLE_PARAMETERS,
+  USUAL_PARAMETERS,
+} from '../../../lib/linux/kernel-parameters.ts';
 import { ShellError } from '../../../sh/task.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../../containerd/containerd-state.ts';
 import type { ContainerContext } from '../container-run.ts';
@@ -17,6 +23,7 @@ export const USUAL_SYSCTLS: ReadonlyMap<string, string> = new Map([
 /** The pod's own value, or the usual one. */
 export function sysctlValue(run: ContainerContext, name: string): string | undefined {
   if (name === 'kernel.hostname') return run.io.hostname;
+  if (isOfMachine(name)) return run.io.readFile(parameterPath(name))?.trim() ?? USUAL_SYSCTLS.get(name);
   const own = { ...containerOf(run)?.config.security?.sysctls, ...sandboxOf(run)?.sysctls };
   return Object.hasOwn(own, name) ? own[name] : USUAL_SYSCTLS.get(name);
 }
@@ -30,11 +37,25 @@ function changeProblem(run: ContainerContext): string | undefined {
   return (run.me.config?.user?.uid ?? 0) === 0 ? undefined : 'Permission denied';
 }
 
-/** All containers of the pod read the new value; it has no other effect. @returns an error message */
+/** All containers of the pod read the new value, or all of the node if it has only one. @returns an error message */
 export function setSysctlValue(run: ContainerContext, name: string, value: string): string | undefined {
   const [problem, sandbox] = [changeProblem(run), sandboxOf(run)];
-  if (problem === undefined && sandbox !== undefined) sandbox.sysctls = { ...sandbox.sysctls, [name]: value };
-  return problem;
+  if (problem !== undefined || sandbox === undefined) return problem;
+  if (isOfMachine(name)) return run.io.writeFile(parameterPath(name), `${value}\n`);
+  const isShared = sandbox.config.hostNetwork && name.startsWith('net.');
+  if (isShared || (!TUNABLE_PARAMETERS.has(name) && value !== sysctlValue(run, name)))
+    run.io.meetLimit(`not simulated: the effect of ${name}=${value}; only this pod reads the new value`);
+  sandbox.sysctls = { ...sandbox.sysctls, [name]: value };
+  return undefined;
+}
+
+/** The kubelet passes the effects of these values on to the runtime. */
+const EFFECTIVE = /^net\.ipv4\.(ip_unprivileged_port_start=(0|1024)|ping_group_range=(1\s+0|0\s+2147483647))$/;
+
+/** @returns the limit of the simulator, if a sysctl of a pod would change what its programs can do */
+export function uncheckedSysctl(name: string, value: string): string | undefined {
+  const isHarmless = TUNABLE_PARAMETERS.has(name) || value.replace(/\s+/g, '\t') === USUAL_SYSCTLS.get(name);
+  return isHarmless || EFFECTIVE.test(`${name}=${value}`) ? undefined : `not simulated: the effect of ${name}=${value}`;
 }
 
 /** Why a file below /proc/sys cannot be written; undefined for other paths. */

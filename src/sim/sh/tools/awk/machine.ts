@@ -1,6 +1,7 @@
 /** Runs the instructions of an awk program. Its state is plain data, so it can wait in the middle of an expression. */
 import { checkLimit } from '../../../lib/limit.ts';
 import { reap, spawn } from '../../interpreter/processes.ts';
+import { awaitsMemory, holdBuffer, ITEM_BYTES, noteMemory } from '../../memory.ts';
 import { PIPE_SIZE, write } from '../../streams.ts';
 import type { ShellRun, Wait } from '../../task.ts';
 import { TURN } from '../../tool.ts';
@@ -59,6 +60,10 @@ function runSlice(machine: Machine): number | Wait {
       run.me.burst += SLICE / 50;
       return TURN;
     }
+    if (awaitsMemory(run.me)) {
+      holdBuffer(run, bytesOf(run, state.globals));
+      return TURN;
+    }
     if (state.at < 0) {
       const wait = begin(machine);
       if (wait !== undefined) return wait;
@@ -76,6 +81,17 @@ function runSlice(machine: Machine): number | Wait {
     if (typeof closed !== 'number') return closed;
   }
   return state.status;
+}
+
+/** The memory of its variables. Adding it up is work, like running the program. */
+function bytesOf(run: ShellRun, scope: Scope): number {
+  run.me.burst += scope.size >> 8;
+  let bytes = 0;
+  for (const value of scope.values()) {
+    if (value instanceof Map) bytes += value.size * ITEM_BYTES + bytesOf(run, value);
+    else bytes += typeof value === 'object' ? value.text.length : typeof value === 'string' ? value.length : 0;
+  }
+  return bytes;
 }
 
 /** Continues with the next record, or with the next part of the program. */
@@ -132,6 +148,10 @@ function step(machine: Machine, instruction: Instruction): Wait | undefined {
     case 'store': {
       const value = stack.pop();
       store(state, instruction.lvalue, instruction.lvalue.kind === 'name' ? undefined : stack.pop(), value);
+      noteMemory(
+        run,
+        (instruction.lvalue.kind === 'name' ? 0 : ITEM_BYTES) + (typeof value === 'string' ? value.length : 0),
+      );
       stack.push(value);
       return undefined;
     }

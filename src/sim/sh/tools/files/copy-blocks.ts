@@ -3,6 +3,7 @@ import { USUAL_FSYNC_US } from '../../../kernel/files/disks.ts';
 import { byteLength, sliceBytes } from '../../../lib/bytes.ts';
 import { readText, stat } from '../../files.ts';
 import { isThrottled } from '../../interpreter/scheduler.ts';
+import { awaitsMemory, holdBuffer } from '../../memory.ts';
 import { growFile, isFull, openFile, read, write } from '../../streams.ts';
 import type { ShellRun, Stream, Wait } from '../../task.ts';
 import { INPUT, type Tool, TURN } from '../../tool.ts';
@@ -36,9 +37,11 @@ interface DdState {
   /** Bytes of a pipe that are still to be skipped. */
   skips: number;
   readonly letters: 'upper' | 'lower' | undefined;
+  /** It reads from a pipe until a block is full. */
+  readonly fillsBlocks?: true;
   readonly isQuiet: boolean;
   readonly hidesSpeed?: boolean;
-  readonly startedAt: number;
+  startedAt: number;
   /** When it waits for the disk; undefined once it has. */
   syncs?: 'each block' | 'at the end' | undefined;
 }
@@ -84,11 +87,15 @@ export const dd: Tool<DdState> = {
       isQuiet: has('status', 'none'),
       hidesSpeed: has('status', 'noxfer'),
       startedAt: run.io.now,
+      ...(has('iflag', 'fullblock') && { fillsBlocks: true }),
       ...((has('conv', 'fsync') || has('conv', 'fdatasync')) && { syncs: 'at the end' }),
       ...((has('oflag', 'dsync') || has('oflag', 'sync')) && { syncs: 'each block' }),
     };
   },
   go(run, state) {
+    holdBuffer(run, usedBuffer(run, state));
+    if (awaitsMemory(run.me)) return TURN;
+    if (state.done === 0 && state.input.k === 'device') state.startedAt = run.io.now;
     const outcome = copy(run, state) ?? sync(run, state);
     if (typeof outcome === 'object') return outcome;
     if (outcome !== undefined) report(run, 'dd', `error writing '${state.name ?? 'standard output'}': ${outcome}`);
@@ -121,18 +128,19 @@ function readOperands(run: ShellRun, args: readonly string[]): ReadonlyMap<strin
   return values;
 }
 
+/** A block takes memory as far as it is filled, which is a common way to provoke an OOM kill. */
+function usedBuffer(run: ShellRun, { input, block, left, done, fillsBlocks }: DdState): number {
+  if (input.k === 'device') return input.name === 'null' ? 0 : Math.min(block, left + done);
+  return Math.min(block, input.k === 'file' ? run.io.fileSize(input.path) : fillsBlocks ? done : 0);
+}
+
 /** @returns what to wait for, why a write failed, or undefined at the end */
 function copy(run: ShellRun, state: DdState): Wait | string | undefined {
   const { input, output, letters } = state;
-  // A whole block is held in memory, which is a common way to provoke an OOM kill.
   const isEndless = input.k === 'device' && input.name !== 'null';
-  if (isEndless && state.left > 0 && state.block >= (run.io.memoryLimit?.(run) ?? Infinity)) {
-    run.io.outOfMemory(run);
-    return { k: 'forever' };
-  }
   if (isEndless && output.k === 'device' && output.name !== 'full') {
     // Copying from an endless device to another device has no result, but keeps the CPU busy.
-    if (state.left > 1e12) return { k: 'forever', spins: true, heldBytes: state.block };
+    if (state.left > 1e12) return { k: 'forever', spins: true };
     state.done += state.left;
     return undefined;
   }
@@ -151,7 +159,8 @@ function copy(run: ShellRun, state: DdState): Wait | string | undefined {
     state.done += size;
     state.left -= size;
     run.me.burst += 1 + (size >> 16);
-    if (isThrottled(run.me) || isFull(run, output) || run.task.signals.length > 0) return TURN;
+    holdBuffer(run, usedBuffer(run, state));
+    if (isThrottled(run.me) || awaitsMemory(run.me) || isFull(run, output) || run.task.signals.length > 0) return TURN;
   }
   return undefined;
 }

@@ -33,7 +33,10 @@ function splitSignal(args: readonly string[]): { readonly signal: string; readon
 }
 
 function send(run: ShellRun, signal: string, rows: readonly ProcessRow[]): number {
-  return kill(run, ['-s', signal, ...new Set(rows.map(({ owner }) => String(owner)))], 'kill');
+  // A program in a container passes its own signal on to its workers.
+  const signalled = new Set(rows.flatMap(({ isChild, process }) => (isChild ? [] : process)));
+  const targets = rows.filter(({ isChild, process }) => !isChild || !signalled.has(process));
+  return kill(run, ['-s', signal, ...new Set(targets.map(({ owner }) => String(owner)))], 'kill');
 }
 
 const LONG = {

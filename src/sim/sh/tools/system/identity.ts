@@ -26,10 +26,8 @@ export const id: SimpleTool = (run, args) => {
   };
   const [user, group] = [shown('/etc/passwd')(account.uid), shown('/etc/group')(account.gid)];
   const all = groups.map(shown('/etc/group'));
-  // Without supplementary groups, busybox leaves them out.
-  const hasGroups = hasCoreutils(run) || named !== undefined || account.groups !== undefined || groups.length > 1;
   if (isShort) write(run, `${options.has('u') ? user : options.has('g') ? group : all.join(between)}${end}`);
-  else write(run, `uid=${user} gid=${group}${hasGroups ? ` groups=${all.join()}` : ''}\n`);
+  else write(run, `uid=${user} gid=${group} groups=${all.join()}\n`);
   return 0;
 };
 

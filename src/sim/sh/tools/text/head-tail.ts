@@ -195,6 +195,8 @@ interface Tail extends Part {
   text: string;
   /** With `+N`: how many lines or bytes are still to be skipped. */
   left?: number;
+  /** The length of the line that has not ended yet. */
+  lastLineBytes?: number;
   /** How much of each followed file has been read. */
   readonly seen: Record<string, number>;
   /** `-F`: a missing file may appear later. */
@@ -207,6 +209,7 @@ interface Tail extends Part {
 
 const tailOnce = filter<Tail>({
   gathers: true,
+  keeps: ({ inBytes, count, text, lastLineBytes = 0 }) => Math.min(text.length, inBytes ? count : lastLineBytes),
   begin(run, args) {
     const long = { follow: 'f', retry: '', 'sleep-interval': 's', pid: '=' };
     const given = readPart(run, 'tail', args, { letters: 'fFs:', long });
@@ -231,6 +234,8 @@ const tailOnce = filter<Tail>({
   },
   piece(run, state, text, file) {
     state.seen[file] = (state.seen[file] ?? 0) + text.length;
+    const lineStart = text.lastIndexOf(state.end ?? '\n') + 1;
+    state.lastLineBytes = (lineStart === 0 ? (state.lastLineBytes ?? 0) : 0) + text.length - lineStart;
     if (!state.fromStart) state.text += text;
     else {
       const { rest, left } = afterFirst(state.text + text, state.left ?? Math.max(0, state.count - 1), state);

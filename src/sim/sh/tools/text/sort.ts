@@ -93,6 +93,7 @@ function ranked(run: ShellRun, { lines, flags, keys: given, delimiter }: SortSta
 
 const sort = filter<SortState>({
   gathers: true,
+  keeps: (_state, { gathered }) => gathered,
   missing: 2,
   begin: beginSort,
   lineEnd,
