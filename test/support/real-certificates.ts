@@ -20,15 +20,17 @@ export interface RealFiles {
 
 export const P256 = 'ec -pkeyopt ec_paramgen_curve:P-256';
 
-/** A CA and a server's certificate, valid for a day. @param more  options for the server's certificate */
-export function realCertificates(names: string, newKey = P256, more = ''): RealFiles {
+const SIGNS = '-addext keyUsage=critical,keyCertSign,cRLSign';
+
+/** A CA and a server's certificate, valid for a day. @param more  options for the server's certificate. @param ofCa  those for the CA's */
+export function realCertificates(names: string, newKey = P256, more = '', ofCa = SIGNS): RealFiles {
   const cwd = mkdtempSync(join(tmpdir(), 'certificates-'));
   const request = `req -x509 -nodes -days 1 -newkey ${newKey}`;
   const leaf = `-addext subjectAltName=${names} -addext basicConstraints=CA:FALSE -addext extendedKeyUsage=serverAuth`;
   const run = (words: string) => execFileSync('openssl', words.trim().split(' '), { cwd, stdio: 'pipe' });
   const read = (name: string) => readFileSync(join(cwd, name), 'utf8');
   try {
-    run(`${request} -subj /CN=my-ca -keyout ca.key -out ca.crt -addext keyUsage=critical,keyCertSign,cRLSign`);
+    run(`${request} -subj /CN=my-ca -keyout ca.key -out ca.crt ${ofCa}`);
     run(
       `${request} -subj /C=ES/O=shop/CN=server -keyout tls.key -out tls.crt -CA ca.crt -CAkey ca.key ${leaf} ${more}`,
     );

@@ -54,6 +54,14 @@ describe.skipIf(!hasOpenssl)('certificates of the real openssl', () => {
     expect(verify(weak.certificate, { roots: weak.ca, nowMs: soon() })).toContain('insecure algorithm ECDSA-SHA1');
   });
 
+  it.each([
+    ['keyUsage=digitalSignature', 'parent certificate cannot sign this kind of certificate'],
+    ['nameConstraints=permitted;DNS:other.svc', 'not simulated: a CA with name constraints'],
+  ])('does not trust a CA with %s', (extension, error) => {
+    const { ca: roots, certificate } = realCertificates(NAMES, P256, '', `-addext ${extension}`);
+    expect(verify(certificate, { roots, nowMs: soon() })).toContain(error);
+  });
+
   it("is valid on a cluster's fixed first day, but not before its start by the real clock", () => {
     const { ca: roots, certificate } = realCertificates(NAMES);
     expect(verify(certificate, { roots, nowMs: Date.parse('2026-01-01T09:00:00Z') })).toBeUndefined();

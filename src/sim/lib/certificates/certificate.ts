@@ -18,7 +18,7 @@ import { hasTrailingData, type PemBlock, pemBlock, pemBlocks } from './pem.ts';
 import { keyInfoFor, keyInfoOf, privateKeyIdIn, privateKeyIn, publicKeyOf, realKeyId } from './real-keys.ts';
 import { seededKey } from './rsa.ts';
 import type { Certificate, DistinguishedName, KeyUsage, PrivateKey, PublicKey, SigningRequest } from './types.ts';
-import { readCertificate, readSigningRequest, signatureProblem } from './x509.ts';
+import { constraintProblem, readCertificate, readSigningRequest, signatureProblem } from './x509.ts';
 
 export type { Certificate, DistinguishedName, KeyUsage, SigningRequest };
 
@@ -358,7 +358,8 @@ function chainProblem(
   if (roots.some(isSelf)) return undefined;
   for (const authority of [...roots, ...intermediates]) {
     if (authority.subject.cn !== certificate.issuer.cn) continue;
-    const problem = whyNotSigned(certificate, authority.keyId);
+    const { keyId, der } = authority;
+    const problem = whyNotSigned(certificate, keyId) ?? (der && constraintProblem(der, depth));
     if (problem !== undefined) {
       hint ??= `${goQuote(problem)} while trying to verify candidate authority certificate ${goQuote(authority.subject.cn)}`;
       continue;

@@ -120,6 +120,25 @@ export function signatureProblem(der: Uint8Array | string, keyId: string, isRequ
   return `x509: ${key.type === 'Ed25519' ? 'Ed25519' : 'ECDSA'} verification failure`;
 }
 
+const NAME_CONSTRAINTS = '2.5.29.30';
+/** In the first byte of the key usages. */
+const SIGNS_CERTIFICATES = 0x04;
+
+/**
+ * Why the extensions of a real CA's certificate forbid a chain, as Go says it.
+ * @param intermediates  how many CAs stand between it and the leaf
+ */
+export function constraintProblem(der: string, intermediates: number): string | undefined {
+  const { extensions } = partsOf(der);
+  const usages = extensionValue(extensions, EXTENSIONS.keyUsage);
+  if (usages !== undefined && ((bitsIn(usages)[0] ?? 0) & SIGNS_CERTIFICATES) === 0)
+    return 'x509: invalid signature: parent certificate cannot sign this kind of certificate';
+  const [, pathLength] = childrenOf(extensionValue(extensions, EXTENSIONS.basicConstraints));
+  if (pathLength?.content.length === 1 && intermediates > (pathLength.content[0] ?? 0))
+    return 'x509: too many intermediates for path length constraint';
+  return extensions.some(({ id }) => id === NAME_CONSTRAINTS) ? 'not simulated: a CA with name constraints' : undefined;
+}
+
 /** The fields of a real certificate. @param der  as bytes or base64 */
 export function partsOf(der: Uint8Array | string) {
   const [signed, signedWith, signature] = fieldsIn(typeof der === 'string' ? base64ToBytes(der) : der);

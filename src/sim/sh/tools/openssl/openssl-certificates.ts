@@ -32,7 +32,7 @@ import { fnv32a } from '../../../lib/fnv.ts';
 import { readText } from '../../files.ts';
 import { write } from '../../streams.ts';
 import type { ShellRun } from '../../task.ts';
-import { fail, notSimulated, type ToolOptions } from '../options.ts';
+import { fail, notSimulated, reportIgnored, type ToolOptions } from '../options.ts';
 import {
   emit,
   inOutputFormat,
@@ -45,6 +45,7 @@ import {
 } from './openssl-call.ts';
 import {
   extensionsOf,
+  ignoredExtensions,
   type OpensslConfig,
   partsOfSubject,
   readOpensslConfig,
@@ -61,7 +62,7 @@ const makeKey: OpensslCommand = {
   act(call) {
     const { run, command, options } = call;
     if (command === 'ecparam' && !options.has('genkey')) return notSimulated(run, 'openssl ecparam without -genkey');
-    const key = newKey(run);
+    const key = newKey(run, command === 'ecparam' ? 'EC' : options.get('algorithm'));
     return emit(call, inOutputFormat(call, privateKeyPem(key)) + (options.has('text') ? wholeKeyText(key, false) : ''));
   },
 };
@@ -135,12 +136,17 @@ function makeRequest(call: OpensslCall): number {
   const subject = given === undefined ? named && subjectOf(named) : subjectOf(partsOfSubject(given));
   if (subject === undefined)
     return notSimulated(run, 'questions about the subject; say it with -subj "/O=group/CN=name"');
-  const keyId = options.has('key') ? loadKey(call, 'private key', options.get('key')) : newKey(run);
+  const keyId = options.has('key')
+    ? loadKey(call, 'private key', options.get('key'))
+    : newKey(run, options.get('newkey'));
   if (typeof keyId === 'number') return keyId;
   if (!options.has('key') && emit(call, privateKeyPem(keyId), options.get('keyout') ?? 'privkey.pem') !== 0) return 1;
+  const isPlain = ['key', 'nodes', 'noenc', 'passout'].some(options.has) || settingOf(settings, 'encrypt_key') === 'no';
+  if (!isPlain) run.io.meetLimit('not simulated: the password of a new key; openssl req has acted as with -noenc');
   const usual = settingOf(settings, makesCertificate(options) ? 'x509_extensions' : 'req_extensions');
   const section = config.get(options.get('extensions') ?? options.get('reqexts') ?? usual ?? '') ?? [];
   const added = readOpensslConfig(options.all('addext').join('\n')).get('') ?? [];
+  reportIgnored(run, 'openssl extension', ignoredExtensions([...section, ...added]));
   // A CA certificate by default, as in openssl's own configuration.
   const { sans, usages, isCa = true } = extensionsOf([...section, ...added], config);
   const authority = options.has('CA') ? authorityOf(call) : 'self';
@@ -207,6 +213,7 @@ function signRequest(call: OpensslCall, request: SigningRequest): number {
   const authority = authorityOf(call);
   if (typeof authority === 'number') return authority;
   const section = options.get('extensions') ?? settingOf(config.get(''), 'extensions') ?? '';
+  reportIgnored(run, 'openssl extension', ignoredExtensions(config.get(section) ?? []));
   const { sans, usages, isCa } = extensionsOf(config.get(section) ?? [], config);
   const copied = options.get('copy_extensions')?.startsWith('copy') === true ? request : undefined;
   const given = options.get('subj');
@@ -286,7 +293,9 @@ function configOf(run: ShellRun, path: string | undefined): OpensslConfig | numb
 }
 
 /** Also depends on the time, because the shell of a machine may start with the same random numbers each time. */
-function newKey({ io }: ShellRun): string {
+function newKey({ io }: ShellRun, algorithm = 'RSA'): string {
+  if (!/^(rsa(:|$)|\d)/i.test(algorithm))
+    io.meetLimit('not simulated: new keys other than RSA; openssl has made an RSA key');
   return newKeyId(() => fnv32a(`${io.now}/${io.random()}`) / 2 ** 32);
 }
 

@@ -83,3 +83,15 @@ export function extensionsOf(section: Section, config: OpensslConfig = new Map()
     isCa: constraints === undefined ? undefined : /CA:TRUE/i.test(constraints),
   };
 }
+
+/** They work, or decide nothing in Go's TLS. */
+const KNOWN_EXTENSIONS =
+  /^(subjectAltName|extendedKeyUsage|basicConstraints|keyUsage|(subject|authority)KeyIdentifier|ns(CertType|Comment)|extensions)$/;
+
+/** What a certificate that is made here lacks. */
+export function ignoredExtensions(section: Section): string[] {
+  return section.flatMap(([name, value]) => {
+    if (name === 'basicConstraints' && value.includes('pathlen')) return 'pathlen';
+    return KNOWN_EXTENSIONS.test(name) ? [] : name;
+  });
+}

@@ -5,35 +5,32 @@ import type { Support } from '../../../lib/flags/support.ts';
 const COMMON = '-engine: -rand: -writerand: -provider: -provider-path: -provparam: -propquery:';
 
 export const KEY_FLAGS: Support = {
-  works: '-out: -genkey -text -outform: -help',
+  works: '-out: -algorithm: -genkey -text -outform: -help',
   harmless: {
-    'keys and signatures are only names here, without algorithms or passwords':
-      '-algorithm: -pkeyopt: -name: -f4|-F4 -pass: -passout: -aes128 -aes256 -des3 -traditional',
+    'keys and signatures are only names here': '-pkeyopt: -name: -f4|-F4 -traditional',
     'there are no parameters or progress marks to print': '-noout -quiet -verbose',
   },
-  ignored: `-3 -primes: -paramfile: -config: -inform: -param_enc: -check -check_named -no_seed -conv_form: ${COMMON}`,
+  ignored: `-pass: -passout: -aes128 -aes256 -des3 -3 -primes: -paramfile: -config: -inform: -param_enc: -check -check_named -no_seed -conv_form: ${COMMON}`,
   notSimulated: '-genparam -list_curves -in',
 };
 
 export const CONVERT_FLAGS: Support = {
   works: '-in: -out: -inform: -outform: -pubin -pubout -noout -modulus -check -text -text_pub -help',
   harmless: {
-    'keys and signatures are only names here, without algorithms or passwords':
-      '-passin: -passout: -aes128 -aes256 -des3 -traditional',
+    'keys and signatures are only names here': '-traditional',
   },
-  ignored: `-RSAPublicKey_in -pvk-strong -pvk-weak -pvk-none -param_enc: -conv_form: -no_public -pubcheck -ec_conv_form: -ec_param_enc: ${COMMON}`,
+  ignored: `-passin: -passout: -aes128 -aes256 -des3 -RSAPublicKey_in -pvk-strong -pvk-weak -pvk-none -param_enc: -conv_form: -no_public -pubcheck -ec_conv_form: -ec_param_enc: ${COMMON}`,
   notSimulated: '-RSAPublicKey_out -param_out',
 };
 
 export const REQ_FLAGS: Support = {
   works: `-in: -out: -inform: -outform: -keyform: -new -x509 -CA: -CAkey: -key: -newkey: -keyout: -subj: -addext: -days: -config: -section: -extensions: -reqexts:
-    -set_serial: -noout -text -subject -modulus -verify -nameopt: -pubkey -copy_extensions: -help`,
+    -set_serial: -noout -text -subject -modulus -verify -nameopt: -pubkey -copy_extensions: -nodes -noenc -help`,
   harmless: {
-    'keys and signatures are only names here, without algorithms or passwords':
-      '-pkeyopt: -passin: -passout: -nodes -noenc -sha1 -sha256 -sha384 -sha512',
+    'keys and signatures are only names here': '-pkeyopt: -sha256 -sha384 -sha512',
     'it never asks, reads UTF-8 and prints no progress': '-batch -utf8 -quiet -verbose',
   },
-  ignored: `-keygen_engine: -reqopt: -multivalue-rdn -precert -sigopt: -vfyopt: -newhdr ${COMMON}`,
+  ignored: `-passin: -passout: -sha1 -keygen_engine: -reqopt: -multivalue-rdn -precert -sigopt: -vfyopt: -newhdr ${COMMON}`,
 };
 
 export const X509_FLAGS: Support = {
@@ -41,10 +38,9 @@ export const X509_FLAGS: Support = {
     -subject_hash -issuer_hash -text -ext: -req -new -subj: -force_pubkey: -CA: -CAkey: -set_serial: -signkey: -key: -days: -extfile: -extensions: -copy_extensions:
     -nameopt: -dateopt: -nocert -alias -email -checkhost: -checkemail: -checkip: -x509toreq -next_serial -purpose -md5 -sha1 -sha384 -sha512 -help`,
   harmless: {
-    'keys and signatures are only names here, without algorithms or passwords': '-passin:',
     'serial numbers are random, so they need no file': '-CAcreateserial -CAserial:',
   },
-  ignored: `-vfyopt: -ocsp_uri -certopt: -preserve_dates -clrext -sigopt: -CAform: -CAkeyform: -trustout -setalias: -clrtrust -addtrust: -clrreject -addreject: ${COMMON}`,
+  ignored: `-passin: -vfyopt: -ocsp_uri -certopt: -preserve_dates -clrext -sigopt: -CAform: -CAkeyform: -trustout -setalias: -clrtrust -addtrust: -clrreject -addreject: ${COMMON}`,
   notSimulated: '-subject_hash_old -issuer_hash_old -ocspid -badsig',
 };
 
