@@ -55,8 +55,8 @@ goals:
 hints:
   - en: A short name works because a pod tries the endings in its `/etc/resolv.conf`. Compare that file in both pods, with `kubectl exec`.
     es: Un nombre corto funciona porque el pod prueba las terminaciones de su `/etc/resolv.conf`. Compara ese archivo en los dos pods, con `kubectl exec`.
-  - en: In `client`, `nslookup` prints the Service's full name. Put that into `STOCK_URL` with `nano`, and apply the file.
-    es: En `client`, `nslookup` muestra el nombre completo del Service. Ponlo en `STOCK_URL` con `nano` y aplica el archivo.
+  - en: In `client`, `nslookup` prints the Service's full name after `Name:`. Put that into `STOCK_URL` with `nano`, and apply the file.
+    es: En `client`, `nslookup` muestra el nombre completo del Service tras `Name:`. Ponlo en `STOCK_URL` con `nano` y aplica el archivo.
 solutions:
   - |
     kubectl exec client -- cat /etc/resolv.conf

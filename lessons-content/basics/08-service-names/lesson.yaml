@@ -22,7 +22,7 @@ world:
 picture: [dns, service/menu, addresses]
 steps:
   - id: name
-    controls: [{ at: dns, en: Ask, es: Consultar, run: kubectl exec deployment/board -- nslookup menu }]
+    controls: [{ at: dns, en: Ask, es: Consultar, run: kubectl exec deployment/board -- nslookup menu.default.svc.cluster.local }]
   - { id: board, picture: [env/board/MENU_URL, addresses], controls: [] }
   - id: change
     goals: [by-name]

@@ -170,7 +170,8 @@ function leastNeeded(roots: readonly RecordedCall[]): RecordedCall | undefined {
 function isOfApplication({ body, options }: Call): boolean {
   if (!isRecord(body)) return options.stopsAfter !== undefined || options.protocol === 'icmp';
   if (typeof body['path'] === 'string') return options.tls === undefined || 'headers' in body;
-  return 'dialect' in body || 'redis' in body || 'text' in body || (isDnsQuestion(body) && 'type' in body);
+  const isLookup = isDnsQuestion(body) && 'type' in body && body.nslookup?.isSurplus !== true;
+  return 'dialect' in body || 'redis' in body || 'text' in body || isLookup;
 }
 
 const MAX_TEXT_LENGTH = 500;

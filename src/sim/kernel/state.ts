@@ -283,6 +283,8 @@ export interface Lookup {
   readonly server: string;
   /** Names still to query (search list), the current one first. */
   readonly names: readonly string[];
+  /** The current name has no A record, so the query is for AAAA. */
+  readonly isIpv6?: boolean;
   /** Queries for the current name that got no answer. */
   readonly unanswered: number;
 }

@@ -183,8 +183,8 @@ export function kubectl(verb: string, object: KubeObject, rest = ''): string {
 }
 
 /** Few images have network tools, so the command brings its own. */
-export function inPod(pod: Pod, command: string): string {
-  return kubectl('debug', pod, `-qi --image=busybox -- ${command}`);
+export function inPod(pod: Pod, command: string, image = 'busybox'): string {
+  return kubectl('debug', pod, `-qi --image=${image} -- ${command}`);
 }
 
 export function onMachine(host: string, command: string): string {

@@ -33,6 +33,7 @@ const WRONG_ADDRESS = new Set<Kind>([
   'callsPodPort',
   'otherFullName',
   'noSearchDomains',
+  'nslookupAsksExactly',
   'otherProtocol',
   'expectsTls',
 ]);

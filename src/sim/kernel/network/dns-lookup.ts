@@ -4,10 +4,12 @@
  */
 
 import { addressRecords, type DnsAnswer, type DnsRecord, isDnsAnswer } from '../../lib/network/dns.ts';
+import { internetLimit } from '../../lib/network/internet.ts';
 import { hostsEntry, isIpv4, type Resolver, readResolver, searchNames } from '../../lib/network/resolver.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
 import type { Address, RequestOptions } from '../io.ts';
 import type { Kernel } from '../kernel.ts';
+import { meetLimit } from '../limits.ts';
 import type { Call, Lookup, Process } from '../state.ts';
 
 /** Linux's ephemeral port range: 32768–60999. */
@@ -50,7 +52,7 @@ export function createLookups(kernel: Kernel, { newCall, open, connect, succeed,
   }
 
   function query(from: Process, lookup: Lookup, { timeoutMs }: Resolver): void {
-    const question = { name: lookup.names[0], type: 'A' };
+    const question = { name: lookup.names[0], type: lookup.isIpv6 === true ? 'AAAA' : 'A' };
     open(newCall(from, `${lookup.server}:53`, question, { timeoutMs, protocol: 'udp' }, lookup));
   }
 
@@ -74,16 +76,23 @@ export function createLookups(kernel: Kernel, { newCall, open, connect, succeed,
       const waiting = state.calls.get(lookup.call);
       if (waiting === undefined || caller.hasEnded) return;
       const { name, server, names } = lookup;
-      const records = addressRecords(body);
+      const answer = isDnsAnswer(body) ? body : undefined;
+      const records = lookup.isIpv6
+        ? (answer?.answers ?? []).filter(({ type }) => type === 'AAAA')
+        : addressRecords(body);
       if (records[0] !== undefined) {
         found(waiting, name, records, records[0]);
         return;
       }
       const resolver = resolverOf(caller);
       const servers = [...new Set([resolver.nameserver, ...resolver.spares])];
-      const isAnswered = isDnsAnswer(body);
+      const isAnswered = answer !== undefined;
       const unanswered = lookup.unanswered + 1;
-      if (isAnswered && names.length > 1) query(caller, { ...lookup, names: names.slice(1), unanswered: 0 }, resolver);
+      // A name may have only an IPv6 address.
+      if (answer?.code === 'NOERROR' && !lookup.isIpv6)
+        query(caller, { ...lookup, isIpv6: true, unanswered: 0 }, resolver);
+      else if (isAnswered && names.length > 1)
+        query(caller, { ...lookup, names: names.slice(1), isIpv6: false, unanswered: 0 }, resolver);
       else if (!isAnswered && unanswered < servers.length * resolver.attempts) {
         const next = servers[servers.indexOf(server) + 1] ?? resolver.nameserver;
         query(caller, { ...lookup, server: next, unanswered }, resolver);
@@ -91,6 +100,8 @@ export function createLookups(kernel: Kernel, { newCall, open, connect, succeed,
         const why = /refused/.test(error) ? 'read: connection refused' : 'i/o timeout';
         const socket = `${caller.ip}:${FIRST_LOCAL_PORT + (lookup.call % LOCAL_PORTS)}->${server}:53`;
         const problem = isAnswered ? 'no such host' : `read udp ${socket}: ${why}`;
+        const absent = answer?.code === 'NXDOMAIN' && caller.ownNetwork ? internetLimit(name) : undefined;
+        if (absent !== undefined) meetLimit(state, caller, `not simulated: ${absent}`);
         fail(waiting, `dial tcp: lookup ${name} on ${server}:53: ${problem}`, 0);
       }
     },

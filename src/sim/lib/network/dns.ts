@@ -8,6 +8,18 @@ export interface DnsQuestion {
   /** Absolute, without the final dot: `kubernetes.default.svc.cluster.local`. */
   readonly name: string;
   readonly type: DnsType;
+  /** Only for the record of requests. Name servers ignore it. */
+  readonly nslookup?: NslookupQuery;
+}
+
+/** Marks one of the several queries of busybox's `nslookup`, which goes on after it has found the name. */
+export interface NslookupQuery {
+  /** The name on its command line. */
+  readonly given: string;
+  /** Another resolver would not have sent it, so it is not recorded. */
+  readonly isSurplus: boolean;
+  /** An earlier answer has already made the command fail. */
+  readonly hasFailed: boolean;
 }
 
 /** False for what other programs send to a name server, such as an HTTP request. */

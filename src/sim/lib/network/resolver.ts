@@ -50,12 +50,12 @@ export function isAddress(text: string): boolean {
 
 const IPV4 = /^(25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(\.(25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)){3}$/;
 
-/** The names to query, in order, after `search` and `ndots`. */
-export function searchNames(host: string, { search, ndots }: Resolver): string[] {
+/** The names to query, in order, after `search` and `ndots`. @param isMusl  it tries no search domain for a name with enough dots */
+export function searchNames(host: string, { search, ndots }: Resolver, isMusl = false): string[] {
   if (host.endsWith('.')) return [host.slice(0, -1)];
   const dots = host.split('.').length - 1;
   const longer = search.map((domain) => `${host}.${domain}`);
-  return dots >= ndots ? [host, ...longer] : [...longer, host];
+  return dots >= ndots ? [host, ...(isMusl ? [] : longer)] : [...longer, host];
 }
 
 /** The address of a name in /etc/hosts. */

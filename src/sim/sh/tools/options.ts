@@ -8,6 +8,7 @@ import { exitShell } from '../interpreter/processes.ts';
 import { write } from '../streams.ts';
 import type { ShellRun } from '../task.ts';
 import type { SimpleTool } from '../tool.ts';
+import { busyboxVersion } from './busybox-version.ts';
 import { hasCoreutils } from './coreutils.ts';
 import { gnuMessage } from './gnu-messages.ts';
 import { IGNORED_OPTIONS } from './ignored-options.ts';
@@ -206,11 +207,7 @@ export function notSimulated(run: ShellRun, what: string): number {
   return 64;
 }
 
-export function busyboxVersion({ me }: Pick<ShellRun, 'me'>): string {
-  return /^1\.\d+(\.\d+)?/.exec(me.config?.tag ?? '')?.[0] ?? '1.37.0';
-}
-
-export function banner(run: Pick<ShellRun, 'me'>): string {
+export function banner(run: ShellRun): string {
   const version = busyboxVersion(run);
   return `BusyBox v${version.split('.').length < 3 ? `${version}.0` : version} multi-call binary.\n`;
 }

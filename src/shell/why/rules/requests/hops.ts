@@ -40,6 +40,9 @@ interface Hop {
 const MAX_DEPTH = 8;
 const MAX_CALLS = 4;
 
+/** The last whose `nslookup` uses the search domains as other programs do. */
+const SEARCHING_BUSYBOX = 'busybox:1.28';
+
 export function hopsOf(context: Investigation, way: Way, depth = 0): readonly Finding[] {
   const asFinding = ({ kind, isOk, statement, command }: Hop): Finding => ({
     ...remark(statement),
@@ -70,7 +73,10 @@ function nameHop(context: Investigation, way: Way): Hop | undefined {
   const name = calledName(way);
   const query = lookup.name.endsWith('.') ? lookup.name : name;
   const pod = podOf(context, from);
-  const command = pod === undefined ? onMachine(from.host, `getent hosts ${name}`) : inPod(pod, `nslookup ${query}`);
+  const command =
+    pod === undefined
+      ? onMachine(from.host, `getent hosts ${name}`)
+      : inPod(pod, `nslookup ${query}`, SEARCHING_BUSYBOX);
   const { code } = lookup.failure ?? {};
   const failure: Statement = code ? { kind: 'hopNoName', name, code } : { kind: 'hopNoNameServer', name };
   const statement: Statement = code === undefined ? { kind: 'hopName', name, ip } : failure;

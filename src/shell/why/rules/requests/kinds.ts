@@ -52,6 +52,8 @@ export interface RequestsKinds {
   callsOutside: { subject: Ref; name: string; where: Source | undefined };
   callsNobody: { subject: Ref; address: string; ip: string; where: Source | undefined };
   noSearchDomains: { subject: Ref; name: string; where: Source | undefined; full: string };
+  nslookupAsksExactly: { subject: Ref; name: string; full: string };
+  nslookupAsksAll: { subject: Ref; name: string; full: string };
   staleAddress: { subject: Ref; name: string; old: string; service: Ref; now: string };
   hostsEntry: { subject: Ref; name: string; ip: string; owner: Ref; service: Ref | undefined };
   severalWorkloads: { subject: Ref; owners: readonly Ref[]; selector: string };

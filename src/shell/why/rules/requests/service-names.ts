@@ -1,6 +1,6 @@
 /** Explains why a name has no address although the Service that it means exists. */
 
-import type { Way } from '../../../../sim/cluster/observe/requests/ways.ts';
+import { lastNslookupFrom, type Way } from '../../../../sim/cluster/observe/requests/ways.ts';
 import type { Pod, Service } from '../../../../sim/k8s/api/types.ts';
 import { askAddons } from '../../core/addon-rules.ts';
 import { type Finding, finding, type Investigation, processOf } from '../../core/finding.ts';
@@ -51,7 +51,22 @@ function whyNotAsked(context: Investigation, way: Way, full: string): Finding | 
       finding({ kind: 'lacksSearchDomain', subject: call.subject, domain }, change),
     );
   const isExact = tried.every((each) => each === call.name);
-  return isExact ? shownBy(setting?.command, finding({ kind: 'noSearchDomains', ...call }, change)) : undefined;
+  if (!isExact) return undefined;
+  return lastNslookupFrom(context.state, way.from.ip)?.given === call.name
+    ? finding({ kind: 'nslookupAsksExactly', subject: call.subject, name: call.name, full }, change)
+    : shownBy(setting?.command, finding({ kind: 'noSearchDomains', ...call }, change));
+}
+
+/** A script that waits until `nslookup` of a short name succeeds never ends, although the name resolves. */
+export function whyNslookupFails(context: Investigation, pod: Pod): Finding | undefined {
+  const { given: name = '', found: full, hasFailed } = lastNslookupFrom(context.state, pod.status?.podIP) ?? {};
+  const { initContainers = [], containers } = pod.spec;
+  const scripts = [...initContainers, ...containers].map(({ command, args, readinessProbe, startupProbe }) =>
+    JSON.stringify([command, args, readinessProbe, startupProbe]),
+  );
+  if (full === undefined || !hasFailed || !scripts.some((script) => script.includes('nslookup'))) return undefined;
+  const subject = refTo(context, pod);
+  return finding({ kind: 'nslookupAsksAll', subject, name, full }, lastChangeToOwner(context, pod));
 }
 
 /** @param hostname  `db-0` of `db-0.db` */

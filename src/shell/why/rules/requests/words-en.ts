@@ -49,6 +49,10 @@ export const requestsEnglish: Sentences<RequestsKinds> = {
     `${subject} calls ${address}${from(where)}; no Service, pod or machine has the address ${ip}.`,
   noSearchDomains: ({ subject, name, where, full }) =>
     `${subject} asks its resolver for exactly ${name}${from(where)}; that needs the full name, ${full}.`,
+  nslookupAsksExactly: ({ subject, name, full }) =>
+    `busybox's nslookup in ${subject} adds no search domain to ${name}, although other programs do. Ask for ${full}, or use busybox:1.28.`,
+  nslookupAsksAll: ({ subject, name, full }) =>
+    `busybox's nslookup in ${subject} finds ${name}, but exits with 1 because the other search domains lack it. Ask for ${full}, or use busybox:1.28.`,
   staleAddress: ({ subject, name, old, service, now }) =>
     `${subject} resolved ${name} to ${old} earlier and has kept that; ${service} now has ${now === '' ? 'other addresses' : now}. Restart or reload the caller.`,
   hostsEntry: ({ subject, name, ip, owner, service }) =>

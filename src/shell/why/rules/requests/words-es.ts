@@ -50,6 +50,10 @@ export const requestsSpanish: Sentences<RequestsKinds> = {
     `${subject} llama a ${address}${from(where)}; ningún Service, pod o máquina tiene la dirección ${ip}.`,
   noSearchDomains: ({ subject, name, where, full }) =>
     `${subject} pregunta a su resolver exactamente por ${name}${from(where)}; hace falta el nombre completo, ${full}.`,
+  nslookupAsksExactly: ({ subject, name, full }) =>
+    `El nslookup de busybox en ${subject} no añade dominios de búsqueda a ${name}, aunque otros programas sí. Pregunta por ${full}, o usa busybox:1.28.`,
+  nslookupAsksAll: ({ subject, name, full }) =>
+    `El nslookup de busybox en ${subject} encuentra ${name}, pero termina con 1 porque falta en los otros dominios de búsqueda. Pregunta por ${full}, o usa busybox:1.28.`,
   staleAddress: ({ subject, name, old, service, now }) =>
     `${subject} resolvió antes ${name} a ${old} y se quedó con eso; ${service} tiene ahora ${now === '' ? 'otras direcciones' : now}. Reinicia o recarga al que llama.`,
   hostsEntry: ({ subject, name, ip, owner, service }) =>

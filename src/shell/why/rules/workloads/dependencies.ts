@@ -18,12 +18,14 @@ import { whyNoDns } from '../network/names.ts';
 import { whyForbidden, whyNoApi, whyNoLookups } from '../network/policies.ts';
 import { whyUnreachableFrom } from '../network/test-packets.ts';
 import { whyCallFails } from '../requests/causes.ts';
+import { whyNslookupFails } from '../requests/service-names.ts';
 
 /** @param message  the pod's last log lines, and the output of its probes */
 export function whyDependency(context: Investigation, pod: Pod, message: string): Finding | undefined {
   const isLookup = /bad address|resolve host|no such host|NXDOMAIN|host not found/i.test(message);
   const isConnection = /connect|timed? ?out|refused|unreachable|no route|answer|waiting/i.test(message);
-  if (!isLookup && !isConnection) return whyNoToken(context, pod, message) ?? whyCallFails(context, pod);
+  const ofCall = () => whyCallFails(context, pod) ?? whyNslookupFails(context, pod);
+  if (!isLookup && !isConnection) return whyNoToken(context, pod, message) ?? ofCall();
   const services = servicesNamedBy(context, pod, message);
   const ofName = isLookup
     ? deepest(whyNoLookups(context, pod), whyNoDns(context, pod, services.length > 0))
@@ -34,7 +36,7 @@ export function whyDependency(context: Investigation, pod: Pod, message: string)
     whyForbidden(context, pod, refTo(context, service), destinationsOf(context, service)) ??
     (isLookup ? undefined : whyUnreachableFrom(context, pod, service));
   // A recorded call is better evidence than a name in the settings, however deep the fault behind that name is.
-  return ofName ?? whyCallFails(context, pod) ?? deepest(...services.map(ofService)) ?? whyWaiting(context, pod);
+  return ofName ?? ofCall() ?? deepest(...services.map(ofService)) ?? whyWaiting(context, pod);
 }
 
 /** A client waits for a Service that its settings name, and whose pods are not ready. It may hang without a word. */

@@ -97,6 +97,17 @@ export function namesFoundAfter(state: KernelState, { at, from }: Way): readonly
   );
 }
 
+/** The newest query of busybox's `nslookup` from the pod with this address. */
+export function lastNslookupFrom({ recording }: KernelState, ip: string | undefined) {
+  const { body, end } = recording.roots.findLast((call) => call.caller.ip === ip && isOfNslookup(call)) ?? {};
+  if (!isDnsQuestion(body) || body.nslookup === undefined) return undefined;
+  return { ...body.nslookup, found: isDnsAnswer(end?.body) && end.body.answers.length > 0 ? body.name : undefined };
+}
+
+function isOfNslookup({ body }: RecordedCall): boolean {
+  return isDnsQuestion(body) && body.nslookup !== undefined;
+}
+
 /** Whether the request got no answer or an error. */
 export function hasFailed({ answer, name, packet }: Way): boolean {
   return answer === undefined ? name?.failure !== undefined || packet?.outcome === 'dropped' : answer.isFailure;
@@ -162,7 +173,7 @@ function continues(query: RecordedCall, later: RecordedCall): boolean {
 }
 
 function lookupWay(call: RecordedCall, queries: readonly RecordedCall[]): Way {
-  const name = isDnsQuestion(call.body) ? givenName(queries) : call.address;
+  const name = isDnsQuestion(call.body) ? (call.body.nslookup?.given ?? givenName(queries)) : call.address;
   const failure = failureOf(call, queries);
   const answer = call.end && {
     status: undefined,

@@ -18,8 +18,8 @@ interface Query {
 
 type LookedUp = Extract<FetchOutcome, { k: 'lookedUp' }>;
 
-const TYPES: readonly DnsType[] = ['A', 'AAAA', 'CNAME', 'PTR', 'SRV', 'TXT', 'NS'];
-const OTHER_TYPES = /^(ANY|AXFR|CAA|MX|SOA)$/i;
+const TYPES: readonly DnsType[] = ['A', 'AAAA', 'CNAME', 'PTR', 'SRV', 'TXT'];
+const OTHER_TYPES = /^(ANY|AXFR|CAA|MX|NS|SOA)$/i;
 const DIG_OPTIONS =
   /^(-4|\+(short|(no)?search|(no)?tcp|time(out)?=\d+|tries=\d+|retry=\d+|noall|answer|nocmd|nostats))$/;
 const TRIES = 3;
@@ -161,7 +161,12 @@ function startNslookup(run: ShellRun, args: readonly string[]): Fetch | number {
     : startQuery(run, name, type, server, settings);
 }
 
-const LOOKUP_WORDS: Readonly<Record<string, string>> = { PTR: 'name', CNAME: 'canonical name', SRV: 'service' };
+const LOOKUP_WORDS: Readonly<Record<string, string>> = {
+  PTR: 'name',
+  CNAME: 'canonical name',
+  SRV: 'service',
+  TXT: 'text',
+};
 
 /** A record as both kinds of `nslookup` print it. */
 export function lookupLine(type: DnsType, name: string, data: string): string {

@@ -1,8 +1,10 @@
 /** What the tools that use the network share: starting a request, and reading its outcome. */
 import { TCP_CONNECT_TIMEOUT_MS } from '../../../kernel/network/network.ts';
+import { internetLimit } from '../../../lib/network/internet.ts';
 import { readResolver } from '../../../lib/network/resolver.ts';
 import { readText } from '../../files.ts';
 import type { ShellRun } from '../../task.ts';
+import { alpineRelease } from '../busybox-version.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { fail, notSimulated } from '../options.ts';
 import { type DnsSettings, type Fetch, type FetchOutcome, startFetch } from './http-client.ts';
@@ -40,7 +42,8 @@ export function beginFetch<More extends FetchOptions>(
 /** glibc waits for `timeout` after each query. musl and busybox send all their queries within that time. */
 function resolverSettings(run: ShellRun): DnsSettings {
   const { attempts, timeoutMs } = readResolver(run.io.readFile);
-  return { tries: attempts, timeoutMs: hasCoreutils(run) ? timeoutMs : Math.ceil(timeoutMs / attempts) };
+  const isMusl = alpineRelease(run) !== undefined;
+  return { tries: attempts, timeoutMs: hasCoreutils(run) ? timeoutMs : Math.ceil(timeoutMs / attempts), isMusl };
 }
 
 type FetchTarget = Omit<Fetch, keyof FetchOptions>;
@@ -49,6 +52,10 @@ type FetchTarget = Omit<Fetch, keyof FetchOptions>;
 export function outcomeOf(run: ShellRun, fetch: Fetch): FetchOutcome | undefined {
   // Older versions saved the text to print instead, so the request is sent again.
   if (fetch.result !== undefined && !Object.hasOwn(fetch.result, 'k')) restart(run, fetch);
+  // curl and wget say it themselves after an unknown name.
+  const isTold = (fetch.tool === 'curl' || fetch.tool === 'wget') && fetch.result?.k === 'lookedUp';
+  const absent = isTold ? undefined : absentNetwork(fetch);
+  if (absent !== undefined) run.io.meetLimit(`not simulated: ${absent}`);
   return fetch.result;
 }
 
@@ -63,14 +70,18 @@ export function absentDownload(run: ShellRun, fetch: Fetch): number | undefined 
   return absent === undefined ? undefined : notSimulated(run, absent);
 }
 
-/** Names below the common domains of the Internet, but not the made-up names below example.com. */
-const PUBLIC_NAME =
-  /((?<!\bexample)|^(www\.)?example)\.(com|org|net|edu|gov|io|dev|sh|ai|co|me|info|ar|br|ch|cl|de|es|fr|mx|uk)\.?$/;
+/** Follows a tool's own error for an unknown name. @returns `status` */
+export function noteInternet(run: ShellRun, fetch: Fetch, status: number): number {
+  const absent = absentNetwork(fetch);
+  return absent === undefined ? status : fail(run, `not simulated: ${absent}`, status);
+}
 
-/** Follows a tool's own error for an unknown name, which would otherwise pass for a fault of the cluster. @returns `status` */
-export function noteInternet(run: ShellRun, { host, result }: Fetch, status: number): number {
-  const isPublic = result?.k === 'lookedUp' && PUBLIC_NAME.test(host);
-  return isPublic ? fail(run, `not simulated: the Internet, in case you expect ${host} there`, status) : status;
+/** The network that a failed request was meant for, if the simulator lacks it. */
+function absentNetwork({ host, ip, nameserver, result }: Fetch): string | undefined {
+  if (result?.k === 'lookedUp') return result.answer.code === 'NXDOMAIN' ? internetLimit(host) : undefined;
+  if (result?.k === 'unanswered') return internetLimit(nameserver);
+  if (result?.k !== 'failed' || (result.kind !== 'unconnected' && result.kind !== 'unreachable')) return undefined;
+  return /^fe80:/i.test(ip) ? 'link-local IPv6 addresses' : internetLimit(ip);
 }
 
 export const MAX_SECONDS = 2 ** 31 - 1;

@@ -2,7 +2,7 @@
 
 import type { ClientTls, Timeouts } from '../../../kernel/io.ts';
 import { joinHostPort } from '../../../lib/address.ts';
-import { type DnsAnswer, type DnsType, isDnsAnswer } from '../../../lib/network/dns.ts';
+import { type DnsAnswer, type DnsType, isDnsAnswer, type NslookupQuery } from '../../../lib/network/dns.ts';
 import { type AppRequest, type AppResponse, NOT_HTTPS } from '../../../lib/network/http.ts';
 import { type Echo, echoIn } from '../../../lib/network/icmp.ts';
 import { isRawText, type RawText } from '../../../lib/network/raw-text.ts';
@@ -76,8 +76,11 @@ export interface DnsSettings {
   readonly port?: number;
   readonly timeoutMs?: number;
   readonly isOverTcp?: boolean;
+  /** The C library is that of Alpine. */
+  readonly isMusl?: boolean;
   /** Asks only for the given type, and accepts any record, such as a CNAME. */
   readonly isExact?: true;
+  readonly nslookup?: NslookupQuery;
 }
 
 /** Tagged by `k`, which saved sessions contain. */
@@ -117,7 +120,7 @@ export function startFetch(fetch: Fetch, io: Host): void {
   const resolver = readResolver(io.readFile);
   if (fetch.nameserver === '' && resolver.spares.length > 0) fetch.spares = [...resolver.spares];
   fetch.nameserver ||= resolver.nameserver;
-  fetch.names.splice(0, fetch.names.length, ...searchNames(fetch.host, resolver));
+  fetch.names.splice(0, fetch.names.length, ...searchNames(fetch.host, resolver, fetch.dns?.isMusl));
   if (fetch.nameserver === '') fetch.result = { k: 'unanswered', why: 'timed out' };
   else sendDnsQuery(fetch, io);
 }
@@ -161,8 +164,8 @@ export function recordsOf({ answers }: DnsAnswer, wanted: DnsType): string[] {
 const isWeb = ({ tool }: Fetch) => tool === 'curl' || tool === 'wget';
 
 function sendDnsQuery(fetch: Fetch, io: Host): void {
-  const { port = 53, timeoutMs = DNS_TIMEOUT_MS, isOverTcp } = fetch.dns ?? {};
-  const question = { name: fetch.names[0] ?? '', type: fetch.question };
+  const { port = 53, timeoutMs = DNS_TIMEOUT_MS, isOverTcp, nslookup } = fetch.dns ?? {};
+  const question = { name: fetch.names[0] ?? '', type: fetch.question, ...(nslookup && { nslookup }) };
   const leftMs = timeLeft(fetch.limits?.lookupTimeoutMs, fetch.sentAt, io) || timeoutMs;
   const protocol = isOverTcp ? 'tcp' : 'udp';
   const options = { tag: fetch.tag, timeoutMs: Math.min(timeoutMs, leftMs), protocol } as const;

@@ -13,7 +13,8 @@ import { getent } from './getent.ts';
 import { gnuWget } from './gnu-wget.ts';
 import { bashConnection, ncClient, telnet } from './netcat-client.ts';
 import { netstat, ss } from './netstat.ts';
-import { busyboxNslookup, hasOldNslookup, oldNslookup } from './nslookup.ts';
+import { busyboxNslookup } from './nslookup.ts';
+import { hasOldNslookup, oldNslookup } from './old-nslookup.ts';
 import { ping } from './ping.ts';
 import { busyboxWget } from './wget.ts';
 

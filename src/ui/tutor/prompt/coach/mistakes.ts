@@ -16,6 +16,7 @@ import { aboutKubectl } from './kubectl/correct.ts';
 import { aboutChoosingNamespace } from './kubectl/verbs.ts';
 import { aboutFailure, lastResort } from './last-resort.ts';
 import { aboutManifest, aboutOtherObject } from './manifests.ts';
+import { aboutNslookup } from './nslookup.ts';
 import { aboutAnswer, aboutPlainWords, isSentence, meaningIn, saysDone } from './plain-speech.ts';
 import type { Situation } from './situation.ts';
 import { coachWords } from './words.ts';
@@ -56,6 +57,7 @@ export function remarkOn(situation: Situation, isCauseAsked = false): Remark | u
   const rules = [
     aboutRealTool,
     aboutSubcommand,
+    aboutNslookup,
     wrongShell,
     copiedSigns,
     unapplied,

@@ -50,6 +50,10 @@ export const coachEnglish = {
   fileOnLaptop: (file: string) => `${file} is on the laptop, not here. \`exit\` goes back.`,
   fileAtHome: (file: string) => `${file} is in your home directory. \`cd\` goes back there.`,
   nameInPods: (form: string) => `Only pods can resolve the name of a Service: ${form}.`,
+  nslookupAsksAll: (full: string) =>
+    `The name resolves, as ${full}. busybox's \`nslookup\` also tries the other search domains, and counts their \`NXDOMAIN\` as a failure.`,
+  nslookupAsksExactly: (line: string) =>
+    `Unlike other programs, busybox's \`nslookup\` does not complete a name that has a dot. Give the full name: ${line}.`,
   deleted: (name: string) =>
     `This step needs ${name}, which you deleted. \`undo\` takes back a change; \`next\` goes on.`,
   findLesson: (id: string) =>

@@ -50,6 +50,10 @@ export const coachSpanish: typeof coachEnglish = {
   fileOnLaptop: (file) => `${file} está en la laptop, no aquí. Vuelve con \`exit\`.`,
   fileAtHome: (file) => `${file} está en tu directorio personal. Vuelve con \`cd\`.`,
   nameInPods: (form) => `El nombre de un Service solo se resuelve en los pods: ${form}.`,
+  nslookupAsksAll: (full) =>
+    `El nombre se resuelve, como ${full}. El \`nslookup\` de busybox prueba también los otros dominios de búsqueda, y cuenta su \`NXDOMAIN\` como un fallo.`,
+  nslookupAsksExactly: (line) =>
+    `A diferencia de otros programas, el \`nslookup\` de busybox no completa un nombre que tiene un punto. Usa el nombre completo: ${line}.`,
   deleted: (name) => `Este paso necesita ${name}, que borraste. Usa \`deshacer\`, o continúa con \`siguiente\`.`,
   findLesson: (id) => `Ese comando inicia el tutor. Desde aquí, escribe \`lecciones\`, pulsa / y busca \`${id}\`.`,
   otherLanguage: (flags) =>

@@ -10,6 +10,7 @@ import { hostAfter, wayTo } from '../../../../../src/ui/tutor/prompt/shell/place
 import { at, notFound, saidOn, situation } from './situations.ts';
 
 const [onNode, inPod] = [at('root@node-1:~# '), at('root@web:/# ')];
+const BUSYBOX = 'Server:\t\t10.96.0.10\nAddress:\t10.96.0.10:53\n\n** server ';
 
 test.each(['for i in 1 2; do', 'for i in a b', 'for ((i; i < 3; i++))', 'while test $i; do', 'cat > my <<EOF'])(
   '%s is a command, although it has a word of a sentence',
@@ -71,6 +72,18 @@ test.each<[string, string, string, Partial<Situation>?]>([
   ['etcdctl member list', 'Error: context deadline exceeded', 'control plane'],
   ['curl http://api', 'curl: (6) Could not resolve host: api', 'Only pods'],
   ['nslookup api', "** server can't find api: NXDOMAIN", 'Only pods'],
+  [
+    'nslookup api.default',
+    `${BUSYBOX}can't find api.default: NXDOMAIN`,
+    '`nslookup api.default.svc.cluster.local`',
+    inPod,
+  ],
+  [
+    'nslookup api',
+    `${BUSYBOX}can't find api.cluster.local: NXDOMAIN\n\nName:\tapi.default`,
+    'The name resolves',
+    inPod,
+  ],
   ['nano index.html', 'not simulated: nano', 'no editor', { ...inPod, hasFailed: false }],
   ['done', "bash: syntax error near unexpected token `done'", 'one is still open'],
   ['MENU_URL=http://menu', '', 'this shell only', { hasFailed: false }],
