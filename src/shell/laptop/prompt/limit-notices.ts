@@ -6,6 +6,9 @@ import {
   settingsByComponent,
   textOfLimit,
 } from '../../../sim/cluster/observe/limits/met-limits.ts';
+import { unenforcedPolicies } from '../../../sim/cluster/observe/limits/unenforced-policies.ts';
+import { type Way, waysOf } from '../../../sim/cluster/observe/requests/ways.ts';
+import type { KernelState } from '../../../sim/kernel/state.ts';
 import { limitIn, NOT_SIMULATED_PREFIX } from '../../../sim/lib/limit.ts';
 import { limitsEnglish } from '../../why/steps/limits/words-en.ts';
 import { limitsSpanish } from '../../why/steps/limits/words-es.ts';
@@ -27,6 +30,7 @@ export class LimitNotices {
   /** The limits of the world that need no notice any more. */
   readonly #known = new Set<string>();
   #isAtLineStart = true;
+  #toldAtUs = 0;
 
   constructor(gateway: Gateway, memory: SessionMemory) {
     this.#gateway = gateway;
@@ -53,7 +57,8 @@ export class LimitNotices {
   tell(print: (text: string) => void, typed: string): void {
     const { state } = this.#gateway.world.kernel;
     const words = { en: limitsEnglish, es: limitsSpanish }[this.#memory.language()];
-    const fresh = limitsIn(state).filter((limit) => !this.#known.has(keyOf(limit)));
+    const met = [...limitsIn(state), ...unenforcedPolicies(state, this.#newWays(state))];
+    const fresh = met.filter((limit) => !this.#known.has(keyOf(limit)));
     for (const limit of fresh) this.#known.add(keyOf(limit));
     const settings = settingsByComponent(fresh).map(({ part, what, isFatal }) =>
       words.settingsNotSimulated({ component: part, settings: what, isFatal }),
@@ -70,6 +75,14 @@ export class LimitNotices {
     const more = others.length > MAX_NOTICES ? [words.moreLimits({ count: others.length - MAX_NOTICES })] : [];
     const lines = [...settings, ...others.slice(0, MAX_NOTICES), ...more];
     if (lines.length > 0) print(cleanText(`${this.#isAtLineStart ? '' : '\n'}${lines.join('\n')}\n`));
+  }
+
+  /** The requests since the last command. */
+  #newWays(state: KernelState): readonly Way[] {
+    const sinceUs = this.#toldAtUs;
+    this.#toldAtUs = state.now;
+    const hasNew = (state.recording.roots.at(-1)?.at ?? -1) >= sinceUs;
+    return hasNew ? waysOf(state).filter(({ at }) => at >= sinceUs) : [];
   }
 
   /** True only once. The screen may have shown the sentence cut off, or with more after it. */

@@ -20,6 +20,7 @@ import {
 import { type Caches, defineInformers } from '../../k8s/client/informer.ts';
 import { type HostLinks, hostLinks } from '../../k8s/client/netlink.ts';
 import { NETNS_DISK, type NetworkNamespaces } from '../../k8s/client/pod-interfaces.ts';
+import { reportUnsimulated } from '../../k8s/client/settings/unsimulated.ts';
 import type { SystemEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
@@ -39,6 +40,7 @@ import {
 } from '../shared/bgp-sessions.ts';
 import { spawnIptablesRestore } from '../shared/iptables-restore.ts';
 import { type ContextArgs, clientEvent } from '../shared/program.ts';
+import { ignoredOfPool } from './ignored-settings.ts';
 import { calicoLog } from './log.ts';
 import { writePeers } from './peer-states.ts';
 import { GET_KUBEADM_CONFIG, podSubnetIn } from './pod-subnet.ts';
@@ -189,7 +191,8 @@ function work({ context, event }: ActionArgs<Bird, BirdEvent>): void {
   if (event.type === 'REPLY' && event.tag === CREATED) me.isCreating = false;
   if (event.type === 'REPLY' && event.tag === ANNOUNCED) me.isAnnounced = readReply(event).ok;
   let isChanged = false;
-  clientEvent(informers, context, event, () => {
+  clientEvent(informers, context, event, (name, { type, object }) => {
+    if (name === 'pools' && type !== 'deleted') reportUnsimulated(io, 'calico-node', ignoredOfPool(object));
     isChanged = true;
   });
   if (isChanged) converge(me, io);

@@ -5,12 +5,14 @@
 
 import { createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { hostLinks } from '../../k8s/client/netlink.ts';
+import { reportUnsimulated } from '../../k8s/client/settings/unsimulated.ts';
 import type { Io } from '../../kernel/io.ts';
 import { mainProcessOf } from '../../linux/container/container-process.ts';
 import { defineEnforcer } from '../network-policy/enforcer.machine.ts';
 import { BGP_PORT } from '../shared/bgp-sessions.ts';
 import { usedCniConfig } from '../shared/cni-directory.ts';
 import { childName } from '../shared/program.ts';
+import { ignoredVariables } from './ignored-settings.ts';
 import { calicoLog } from './log.ts';
 import { readPeers } from './peer-states.ts';
 
@@ -42,6 +44,7 @@ export const calicoNodeProgram = defineEnforcer({
       io.exit(1);
       return undefined;
     }
+    reportUnsimulated(io, 'calico-node', ignoredVariables(me.env));
     me.node = me.env['NODENAME'] ?? io.host;
     me.syncPeriodMs = 90_000;
     me.filtersIpv6 = me.env['FELIX_IPV6SUPPORT'] !== 'false' && hostLinks(io).ipv6Interfaces.size > 0;

@@ -27,6 +27,9 @@ const RESOURCES: Readonly<Record<string, boolean>> = {
   NetworkSet: true,
 };
 
+/** Objects of the other kinds are only stored. */
+const USED = ['IPAMBlock', 'IPPool'];
+
 export function calicoObjects(version: string): KubeObject[] {
   return [
     ...[CONTROLLERS, NODE].map(serviceAccount),
@@ -90,9 +93,11 @@ function definition(kind: string, isNamespaced: boolean): KubeObject {
   const any = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
   const schema = { type: 'object', properties: { spec: any, status: any } };
   // The only way in which a definition can make the API server warn its clients.
-  const warning = kind.endsWith('NetworkPolicy') && {
+  const warning = !USED.includes(kind) && {
     deprecated: true,
-    deprecationWarning: "not simulated: Calico's own policies have no effect; those of networking.k8s.io do",
+    deprecationWarning: kind.endsWith('NetworkPolicy')
+      ? "not simulated: Calico's own policies have no effect; those of networking.k8s.io do"
+      : `not simulated: Calico's ${kind}; it is neither read nor written`,
   };
   return {
     apiVersion: 'apiextensions.k8s.io/v1',

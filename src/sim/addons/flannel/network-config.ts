@@ -36,6 +36,7 @@ export function readNetworkConfig(
   if (complaint !== undefined)
     return fail(`Failed to create SubnetManager: error parsing subnet config: ${complaint.message}`);
   const root = lowerCase(JSON.parse(text));
+  if (root['enableipv4'] === false) return { error: 'not simulated: flannel without IPv4', status: 64 };
   const range = parseCidr(String(root['network']));
   if (range === undefined)
     return fail(

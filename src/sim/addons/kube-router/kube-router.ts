@@ -5,6 +5,7 @@
 
 import { createApiClient } from '../../k8s/client/api-client.ts';
 import { klog } from '../../k8s/client/klog.ts';
+import { reportUnsimulated } from '../../k8s/client/settings/unsimulated.ts';
 import type { Io } from '../../kernel/io.ts';
 import { defineEnforcer } from '../network-policy/enforcer.machine.ts';
 import type { PolicyStyle } from '../network-policy/policy-chains.ts';
@@ -20,6 +21,7 @@ export const KUBE_ROUTER_STYLE: PolicyStyle = {
   policy: 'KUBE-NWPLCY-',
   hook: 'KUBE-ROUTER-',
   refusal: 'REJECT --reject-with icmp-port-unreachable',
+  allowsPings: true,
 };
 
 export const kubeRouterProgram = defineEnforcer({
@@ -34,6 +36,7 @@ export const kubeRouterProgram = defineEnforcer({
       return undefined;
     }
     const { kubeconfig, hostname, syncPeriodMs, healthPort, runsFirewall, runsRouter, hasIpv6 } = read.options;
+    reportUnsimulated(io, 'kube-router', read.options.ignored);
     const found = clientConfig(io, kubeconfig, me.env, 'kube-router');
     if (!found.ok) {
       io.log(`Failed to parse kube-router config: ${found.error}`);
@@ -45,8 +48,10 @@ export const kubeRouterProgram = defineEnforcer({
     me.filtersIpv6 = hasIpv6;
     io.listen(healthPort);
     const cniFile = me.env['KUBE_ROUTER_CNI_CONF_FILE'] ?? '/etc/cni/net.d/10-kuberouter.conf';
-    if (runsRouter && usedCniConfig(io, CNI_DIRECTORY).includes('"kube-bridge"'))
+    if (runsRouter && usedCniConfig(io, CNI_DIRECTORY).includes('"kube-bridge"')) {
+      if (hasIpv6) reportUnsimulated(io, 'kube-router', ['IPv6 in the pod network']);
       startRouter(io, { api: found.config, node: me.node, cniFile });
+    }
     if (!runsFirewall) return undefined;
     klog(io, 'I', 'npc_iptables.go:52', 'Starting network policy controller');
     return createApiClient(found.config);

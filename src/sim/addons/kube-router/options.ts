@@ -1,4 +1,4 @@
-/** Flags of kube-router. Those for BGP, tunnels and load balancing are accepted but ignored, because published manifests set them. */
+/** Flags of kube-router. It runs without those for other BGP peers, tunnels and load balancing, and says so. */
 import { type FlagTable, flagBool, flagMs, flagTable, flagText, parseFlags } from '../../lib/flags/flag-table.ts';
 
 export interface Options {
@@ -9,14 +9,21 @@ export interface Options {
   readonly hostname: string;
   readonly syncPeriodMs: number;
   readonly healthPort: number;
+  /** The flags that it runs without. */
+  readonly ignored: readonly string[];
 }
 
-const WITHOUT_EFFECT =
-  'advertise-cluster-ip advertise-external-ip advertise-loadbalancer-ip advertise-pod-cidr auto-mtu bgp-graceful-restart ' +
-  'disable-source-dest-check enable-cni enable-ibgp enable-ipv4 enable-overlay enable-pod-egress hairpin-mode nodes-full-mesh';
+/** Switches without effect. These are on by default, and ask for what happens anyway. */
+const USUALLY_ON =
+  'advertise-pod-cidr auto-mtu disable-source-dest-check enable-cni enable-ibgp enable-ipv4 enable-overlay enable-pod-egress nodes-full-mesh';
+const USUALLY_OFF =
+  'advertise-cluster-ip advertise-external-ip advertise-loadbalancer-ip hairpin-mode override-nexthop';
+const IGNORED_TEXTS =
+  'bgp-holdtime bgp-port cluster-asn metrics-path metrics-port overlay-encap overlay-type peer-router-asns peer-router-ips ' +
+  'peer-router-multihop-ttl peer-router-passwords peer-router-ports router-id routes-sync-period';
 
 const FLAGS: FlagTable = {
-  ...flagTable({ bool: WITHOUT_EFFECT }),
+  ...flagTable({ bool: `${USUALLY_ON} ${USUALLY_OFF} bgp-graceful-restart`, string: IGNORED_TEXTS }),
   'run-firewall': { type: 'bool', default: 'true' },
   'run-router': { type: 'bool', default: 'true' },
   'run-service-proxy': { type: 'bool', default: 'true' },
@@ -51,6 +58,11 @@ export function readOptions(
     hostname: flagText(flags, 'hostname-override'),
     syncPeriodMs: flagMs(flags, 'iptables-sync-period'),
     healthPort: Number(flagText(flags, 'health-port')),
+    ignored: [
+      ...USUALLY_ON.split(' ').filter((name) => flags.set.has(name) && !flagBool(flags, name)),
+      ...USUALLY_OFF.split(' ').filter((name) => flagBool(flags, name)),
+      ...IGNORED_TEXTS.split(' ').filter((name) => flags.set.has(name)),
+    ].map((name) => `--${name}`),
   };
   return { ok: true, options };
 }

@@ -37,6 +37,8 @@ export interface PolicyStyle {
   /** Chains to which the built-in ones jump. */
   readonly hook: string;
   readonly refusal: string;
+  /** Pings pass whatever the policies say. */
+  readonly allowsPings?: true;
 }
 
 /** Chains of pods and policies, deleted when unused. */
@@ -87,7 +89,7 @@ export function policyChains(
     });
   });
   const chains = new Map<string, RuleLines>([
-    [`${style.policy}COMMON`, [...COMMON_RULES, PING_RULES[family]]],
+    [`${style.policy}COMMON`, [...COMMON_RULES, ...(style.allowsPings ? [PING_RULES[family]] : [])]],
     [`${style.policy}DEFAULT`, [`-m comment --comment "rule to mark traffic matching a network policy" ${ALLOW}`]],
   ]);
   for (const one of selecting) addPolicy(style, family, chains, one, select);

@@ -61,6 +61,8 @@ export function attachToBridge(io: Io, network: string, config: PluginConfig, sa
 /** Creates the pod's end of the connection, with all of its addresses. */
 export function connectPod(io: Io, ips: readonly string[], port: PodInterface, subnets: readonly Subnet[]): void {
   const shared: PodInterface = Object.freeze(ips.length > 1 ? { ...port, addresses: ips } : port);
+  if (ips.some((ip) => podInterfaces(io).has(ip)))
+    io.meetLimit('not simulated: separate ports for two pods of a node that have the same address');
   for (const ip of ips) podInterfaces(io).set(ip, shared);
   addVeth(hostLinks(io), port.device, subnets);
 }

@@ -2,6 +2,7 @@
  * Runs the configured plugins one after the other when a pod starts, and takes back what they did when it ends.
  * @source containernetworking/cni libcni/api.go (AddNetworkList)
  */
+import type { StringMap } from '../../k8s/api/types.ts';
 import { deleteInterface, hostLinks } from '../../k8s/client/netlink.ts';
 import { podInterfaces } from '../../k8s/client/pod-interfaces.ts';
 import type { Io } from '../../kernel/io.ts';
@@ -10,6 +11,7 @@ import { attachToCalico } from './calico.ts';
 import type { CniConfig, PluginConfig } from './configuration.ts';
 import { attachToFlannel } from './flannel.ts';
 import { releaseReservation } from './host-local.ts';
+import { ignoredSettings } from './ignored-settings.ts';
 import { findPlugin } from './plugin-files.ts';
 
 type Attach = (io: Io, network: string, config: PluginConfig, sandbox: string) => Attached;
@@ -21,10 +23,10 @@ const CONNECTING: Readonly<Record<string, Attach>> = {
   flannel: attachToFlannel,
 };
 /** Plugins that only change the connection that another one made. Of them, only `portmap` has an effect (portmap.ts). */
-const CHAINED: ReadonlySet<string> = new Set(['bandwidth', 'firewall', 'loopback', 'portmap', 'sbr', 'tuning']);
+const CHAINED: ReadonlySet<string> = new Set(['bandwidth', 'firewall', 'loopback', 'portmap', 'tuning']);
 
 /** Connects a pod to the network. */
-export function addToNetwork(io: Io, config: CniConfig, sandbox: string): Attached {
+export function addToNetwork(io: Io, config: CniConfig, sandbox: string, annotations: StringMap): Attached {
   if (!config.ok) return { ok: false, error: 'cni plugin not initialized' };
   let ips: readonly string[] = [];
   for (const plugin of [{ type: 'loopback' }, ...config.plugins]) {
@@ -32,6 +34,8 @@ export function addToNetwork(io: Io, config: CniConfig, sandbox: string): Attach
     const result = findPlugin(io, type) ?? runPlugin(io, config.network, plugin, sandbox);
     if (typeof result !== 'string') {
       if (result !== undefined) ips = result;
+      for (const what of ignoredSettings(plugin, annotations))
+        io.meetLimit(`not simulated: ${what}`, { setting: { program: 'cni', isFatal: false } });
       continue;
     }
     removeFromNetwork(io, ips[0] ?? '');

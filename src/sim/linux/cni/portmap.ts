@@ -24,6 +24,7 @@ const JUMPS: readonly Jump[] = [
 
 /** Writes the rules of all pods with host ports, after one of them has got or lost its address. */
 export function mapPorts(io: Io, changed: StoredSandbox): void {
+  if (changed.ip !== '' && changed.additionalIps?.length) io.meetLimit('not simulated: hostPort for IPv6');
   const mapped = [...containerdDisk(io).sandboxes.values()].filter(({ hasHostPorts, ip }) => hasHostPorts && ip !== '');
   const chains = new Map([
     [DNAT, mapped.map((sandbox) => `-m comment --comment "dnat id: ${sandbox.id}" -j ${chainOf(sandbox)}`)],

@@ -45,7 +45,7 @@ export function runSandbox(me: ContainerdMemory, io: Io, call: CallId, config: S
   let ips: readonly string[] = [];
   if (!config.hostNetwork) {
     if (io.readFile(COPIED_NODE_FILE) !== undefined) passReservation(io, config.uid, id);
-    const address = addToNetwork(io, me.cni, id);
+    const address = addToNetwork(io, me.cni, id, config.annotations);
     if (!address.ok) {
       failed(io, call, 'Unknown', `failed to setup network for sandbox "${id}": ${address.error}`);
       return;

@@ -8,6 +8,7 @@ import {
   settingsByComponent,
   textOfLimit,
 } from '../../../../sim/cluster/observe/limits/met-limits.ts';
+import { unenforcedPolicies } from '../../../../sim/cluster/observe/limits/unenforced-policies.ts';
 import { customObjects, isTrue, objectsOf } from '../../../../sim/cluster/observe/objects.ts';
 import { findKind } from '../../../../sim/k8s/api/kinds.ts';
 import type { KubeObject, PersistentVolumeClaim, Pod } from '../../../../sim/k8s/api/types.ts';
@@ -26,7 +27,8 @@ const NOT_SIMULATED = 64;
 /** One remark for each sentence, however many pods have met it; the newest first. */
 export function limitsMet(question: Question): readonly Finding[] {
   const { context } = question;
-  if (context.state.limits.size === 0) return [];
+  const policies = unenforcedPolicies(context.state, question.way === undefined ? [] : [question.way]);
+  if (context.state.limits.size === 0 && policies.length === 0) return [];
   const touches = scopeOf(question);
   const limits = limitsIn(context.state).filter((limit) => {
     const object = objectOf(context, limit);
@@ -34,7 +36,7 @@ export function limitsMet(question: Question): readonly Finding[] {
     return stillApplies(context, limit, object) && touches(limit, [object, client]);
   });
   const bySentence = new Map(limits.flatMap((limit) => (limit.setting === undefined ? [[limit.text, limit]] : [])));
-  const others = [...bySentence.values()].reverse();
+  const others = [...bySentence.values(), ...policies].reverse();
   return [
     ...settingsByComponent(limits).map(({ part, what, isFatal }) =>
       remark({ kind: 'settingsNotSimulated', component: part, settings: what, isFatal }),
@@ -52,11 +54,12 @@ export function limitsMet(question: Question): readonly Finding[] {
 function objectOf(context: Investigation, { object, log }: MetLimit): KubeObject | undefined {
   if (object === undefined) return podOfLog(context, log);
   const { kind, namespace, name, uid } = object;
-  const read = findKind(kind) === undefined ? customObjects : objectsOf;
+  // A custom kind may have the name of a built-in one, as Calico's NetworkPolicy does.
+  const readers = findKind(kind) === undefined ? [customObjects] : [objectsOf, customObjects];
   // The Events of a node have its name for a uid.
-  return read(context.state, kind, namespace || undefined).find(
-    ({ metadata }) => metadata.uid === uid || (uid === name && metadata.name === name),
-  );
+  return readers
+    .flatMap((read) => read(context.state, kind, namespace || undefined))
+    .find(({ metadata }) => metadata.uid === uid || (uid === name && metadata.name === name));
 }
 
 function podOfLog({ state }: Investigation, log: string): KubeObject | undefined {

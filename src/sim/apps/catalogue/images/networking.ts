@@ -254,13 +254,14 @@ export const networking = (): Images => ({
     megabytes: 260,
     memoryMegabytes: 220,
     base: 'ubuntu',
-    cmd: ['/usr/bin/cilium-dbg'],
+    cmd: ['/usr/bin/cilium-agent'],
     standIn: {
       http: [9879, 9962],
       tcp: [4240, 4244],
       startSeconds: 8,
       checks: { 'cilium status': 'OK', 'cilium-dbg status': 'OK' },
       tools: 'cilium-mount cilium-sysctlfix',
+      prints: 'not simulated: Cilium connects no pods and enforces no policies',
     },
   },
   'quay.io/cilium/cilium-envoy': {

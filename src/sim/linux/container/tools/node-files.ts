@@ -59,7 +59,9 @@ export function refuseAbsentNodeFile(run: ContainerContext, path: string): void 
 }
 
 export function lacksNodeNames(run: ContainerContext, directory: string): boolean {
-  return isInContainer(run) && lacksNames(run.io.sourceOf(directory));
+  const source = run.io.sourceOf(directory);
+  // Only a machine's shell shows the reservations of host-local as files.
+  return isInContainer(run) && (lacksNames(source) || source.startsWith('/var/lib/cni/networks'));
 }
 
 /** A mount point is a directory, unless the node has another kind of file there. */

@@ -1,0 +1,37 @@
+/** The settings of CNI plugins, and the annotations of pods for them, that have no effect here. The pod gets its network without them. */
+import type { StringMap } from '../../k8s/api/types.ts';
+import { fieldsOf, type PluginConfig } from './configuration.ts';
+
+const COMMON = 'type name cniVersion capabilities';
+
+/** The settings that work, or that nobody could observe. */
+const KNOWN: Readonly<Record<string, string>> = {
+  bridge: 'bridge isGateway isDefaultGateway forceAddress ipMasq mtu hairpinMode promiscMode ipam dns',
+  calico: 'log_level log_file_path datastore_type nodename mtu ipam policy kubernetes',
+  firewall: 'backend',
+  flannel: 'subnetFile dataDir delegate',
+  portmap: 'snat externalSetMarkChain',
+};
+
+/** The annotations that each plugin reads. */
+const ANNOTATIONS: Readonly<Record<string, RegExp>> = {
+  bandwidth: /^kubernetes\.io\/(in|e)gress-bandwidth$/,
+  calico: /^cni\.projectcalico\.org\/(ipAddrs|ipv[46]pools|floatingIPs|hwAddr|allowedSourcePrefixes)/,
+};
+
+export function ignoredSettings(plugin: PluginConfig, annotations: StringMap): string[] {
+  const { type } = plugin;
+  const known = `${COMMON} ${KNOWN[type] ?? ''}`.split(' ');
+  return [
+    ...Object.keys(plugin).filter((name) => !known.includes(name)),
+    ...(type === 'bridge' && !hasDefaultRoute(plugin) ? ['without a default route'] : []),
+    ...Object.keys(annotations).filter((name) => ANNOTATIONS[type]?.test(name)),
+  ].map((setting) => `${type} ${setting}`);
+}
+
+/** Every pod gets one here. */
+function hasDefaultRoute(bridge: PluginConfig): boolean {
+  const { routes } = fieldsOf(bridge['ipam']);
+  const isDefault = (route: unknown) => String(fieldsOf(route)['dst']).endsWith('/0');
+  return bridge['isDefaultGateway'] === true || (Array.isArray(routes) && routes.some(isDefault));
+}
