@@ -49,6 +49,8 @@ export interface Program {
   parts?(memory: unknown): readonly ProcessPart[];
   /** Its ports have no TLS where the real program may have it, so they answer a client that asks for TLS all the same. */
   readonly omitsTls?: true;
+  /** The real program serves only HTTPS, so a client without TLS fails although the ports have none. */
+  readonly needsTls?: true;
   /** Set if its processes continue where they were when a saved cluster is opened. Other programs start again. */
   readonly saving?: Saving;
 }

@@ -71,7 +71,7 @@ describe('a cluster spec', () => {
     });
     const errorsOf = (result: ReturnType<typeof parse>) => (result.ok ? [] : result.errors);
     expect(errorsOf(parse('fd00:10:244::/56'))).toEqual([
-      'cidrs.pods: "fd00:10:244::/56" is not an IPv4 network from /8 to /24 such as "10.244.0.0/16"',
+      'cidrs.pods: not simulated: a cluster whose first or only address family is IPv6; begin with an IPv4 range',
     ]);
     expect(errorsOf(parse('10.244.0.0/16,fd00:10:244::/64'))).toEqual([
       'cidrs.pods: fd00:10:244::/64 has room for 1 nodes of /64, not for 2',

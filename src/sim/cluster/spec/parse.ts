@@ -322,6 +322,10 @@ function addressRanges(fallback: string, ipv4: PrefixLimits, ipv6: PrefixLimits)
     const [first = '', second, third] = typeof value === 'string' ? value.split(',').map((text) => text.trim()) : [];
     const ranges = [readCidr(first, 4, ipv4), ...(second === undefined ? [] : [readCidr(second, 6, ipv6)])];
     if (third === undefined && ranges.every((range) => range !== undefined)) return ranges.join();
+    if (isIpv6(first)) {
+      place.complain('not simulated: a cluster whose first or only address family is IPv6; begin with an IPv4 range');
+      return fallback;
+    }
     const example = `an IPv4 network from /${ipv4[0]} to /${ipv4[1]} such as "${fallback}"`;
     place.complain(
       `${JSON.stringify(value)} is not ${example}${second === undefined ? '' : `, and an IPv6 network from /${ipv6[0]} to /${ipv6[1]}`}`,

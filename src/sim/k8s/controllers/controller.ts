@@ -84,6 +84,8 @@ export interface View<Own = unknown> {
   list<Name extends ResourceName>(resource: Name): Iterable<ObjectOf<Name>>;
   /** Objects by index value; the indexes are defined in resources.ts. */
   byIndex<Name extends ResourceName>(resource: Name, index: string, value: string): readonly ObjectOf<Name>[];
+  /** False while the manager fills its caches, after its start. */
+  readonly isSynced: boolean;
   /** The flag's value, '' when not set. */
   flag(name: string): string;
   readFile(path: string): string | undefined;

@@ -14,6 +14,7 @@ import { proxyMetrics } from './metrics.ts';
 import { nodePortAddresses } from './node-config.ts';
 import { servicePorts } from './service-port.ts';
 
+const FAMILIES = ['IPv4', 'IPv6'] as const;
 const JSON_HEADERS = { 'Content-Type': 'application/json', 'X-Content-Type-Options': 'nosniff' };
 
 export function listenForHealth({ configuration }: KubeProxy, io: Io): void {
@@ -35,7 +36,7 @@ export function listenForServiceHealth(me: KubeProxy, io: Io): void {
   const wanted = new Map<number, string>();
   for (const [name, service] of me.rules?.services ?? []) {
     if (service.spec.type !== 'LoadBalancer') continue;
-    const port = servicePorts(service, 'IPv4')[0]?.healthCheckNodePort ?? 0;
+    const port = FAMILIES.flatMap((family) => servicePorts(service, family))[0]?.healthCheckNodePort ?? 0;
     if (port !== 0) wanted.set(port, name);
   }
   for (const port of [...me.healthPorts.keys()])
@@ -101,8 +102,9 @@ function ownHealth(me: KubeProxy, io: Io, path: string): AppResponse {
 function serviceHealth(me: KubeProxy, io: Io, name: string): AppResponse {
   const [namespace = '', service = ''] = name.split('/');
   const slices = [...(me.rules?.slices.get(name)?.values() ?? [])];
+  const family = me.rules?.services.get(name)?.spec.ipFamilies?.[0] === 'IPv6' ? 'IPv6' : 'IPv4';
   const local = new Set<string>();
-  for (const endpoints of endpointsByPort(name, slices, 'IPv4').values())
+  for (const endpoints of endpointsByPort(name, slices, family).values())
     for (const { ip, ready, nodeName } of endpoints) if (ready && nodeName === me.nodeName) local.add(ip);
   const healthy = isHealthy(me, io);
   const body = { service: { namespace, name: service }, localEndpoints: local.size, serviceProxyHealthy: healthy };

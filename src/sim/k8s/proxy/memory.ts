@@ -41,6 +41,8 @@ export interface KubeProxy {
   nodeName: string;
   /** The node's addresses when the proxier was created; undefined before that. */
   nodeIps: readonly string[] | undefined;
+  /** The node's pod ranges at that time, as JSON, if the rules depend on them. */
+  podRanges?: string;
   client: ApiClient | undefined;
   readonly caches: Caches<Watched>;
   rules: RuleSet | undefined;

@@ -319,6 +319,7 @@ function clientOf(me: KubeProxy): ApiClient {
 function createProxier({ context: { me, io } }: Args): void {
   const config = configOf(me, io);
   me.nodeIps = nodeIpsOf(me);
+  if (me.configuration?.detectLocalMode === 'NodeCIDR') me.podRanges = podRangesOf(me);
   const nodeIps = me.nodeIps.length === 0 ? [config.nodeIP] : me.nodeIps;
   klog(io, 'I', 'server.go:217', `"Successfully retrieved NodeIPs" NodeIPs=${JSON.stringify(nodeIps)}`);
   if (config.nodePortAddresses.length === 0)
@@ -373,7 +374,7 @@ function handleEvent({ context: { me, io }, event }: Args): void {
 
 /**
  * kube-proxy reads its node's addresses only once, so it must start again when they change.
- * @returns whether the Node is gone or has other addresses
+ * @returns whether the Node is gone, or has other addresses or pod ranges
  * @source pkg/proxy/node.go
  */
 function reportNodeChange(me: KubeProxy, io: Io): boolean {
@@ -383,10 +384,19 @@ function reportNodeChange(me: KubeProxy, io: Io): boolean {
     klog(io, 'I', 'node.go:218', `"Node is being deleted" ${node}`);
     return true;
   }
+  if (me.podRanges !== undefined && me.podRanges !== podRangesOf(me)) {
+    const ranges = `newPodCIDRs=${podRangesOf(me)} oldPodCIDRs=${me.podRanges}`;
+    klog(io, 'I', 'node.go:197', `"PodCIDRs changed for the node" ${node} ${ranges}`);
+    return true;
+  }
   const [now, old] = [nodeIpsOf(me), me.nodeIps].map((ips) => JSON.stringify(ips.length === 0 ? null : ips));
   if (now === old) return false;
   klog(io, 'I', 'node.go:209', `"NodeIPs changed for the node" ${node} newNodeIPs=${now} oldNodeIPs=${old}`);
   return true;
+}
+
+function podRangesOf(me: KubeProxy): string {
+  return JSON.stringify(nodeOf(me)?.spec?.podCIDRs ?? null);
 }
 
 /** @returns whether the rules may have to change */

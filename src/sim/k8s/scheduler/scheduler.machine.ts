@@ -180,6 +180,7 @@ export const schedulerMachine = setup({
 export const schedulerProgram: Program = {
   name: 'kube-scheduler',
   omitsTls: true,
+  needsTls: true,
   help: schedulerHelp,
   cpu: { idleMillis: 2, eventUs: 700 },
   machine: schedulerMachine,

@@ -274,6 +274,13 @@ export function createDialer(kernel: Kernel): Dialer {
   ): string | undefined {
     if (serverTls === undefined && clientTls?.isStrict === true && !kernel.programs.get(server.program)?.omitsTls)
       return NO_TLS_SERVER;
+    // A forwarded port passes the request on without its TLS.
+    if (
+      clientTls === undefined &&
+      kernel.programs.get(server.program)?.needsTls &&
+      !kernel.programs.get(from.program)?.omitsTls
+    )
+      return 'tls: client sent an HTTP request to an HTTPS server';
     if (serverTls === undefined || kernel.hooks.handshake === undefined) return undefined;
     if (clientTls === undefined && serverTls.acceptsPlain === true) return undefined;
     const open = from.connections.get(address);

@@ -1,5 +1,6 @@
 /** The ports and Unix sockets on which processes listen. */
 import type { Address, ListenOptions, OpenPort } from '../io.ts';
+import { meetLimit } from '../limits.ts';
 import type { Forward, KernelState, Process } from '../state.ts';
 import { networkSpace, socketKey } from './dial.ts';
 
@@ -27,13 +28,16 @@ export function createPorts(kernel: PortKernel): Ports {
       const space = process.ownNetwork ? `${process.host}/` : '';
       if (options.ip === undefined || options.ip === '0.0.0.0') keys.push(`${space}${process.ip}:${port}`);
       else if (options.ip !== '127.0.0.1') keys.splice(0, 1, `${space}${options.ip}:${port}`);
-      if (keys.some((key) => state.listeners.has(key))) return false;
+      const { protocol = 'tcp' } = options;
+      const only = protocol === 'both' ? undefined : protocol;
+      const [taken] = keys.flatMap((key) => state.listeners.get(key) ?? []);
+      if (only !== undefined && taken?.only !== undefined && taken.only !== only)
+        meetLimit(state, process, `not simulated: two listeners on port ${port}, one for TCP and one for UDP`);
+      if (taken !== undefined) return false;
       const forward: Forward | undefined =
         options.forward === undefined
           ? undefined
           : { addresses: options.forward, next: 0, tellsRefusals: options.tellsRefusals === true };
-      const { protocol = 'tcp' } = options;
-      const only = protocol === 'both' ? undefined : protocol;
       for (const key of keys) {
         state.listeners.set(key, {
           process,

@@ -17,7 +17,7 @@ import { type HostNetwork, newHostNetwork } from '../network/host.ts';
 import { bridgeCommand, ipCommand } from '../network/ip-command.ts';
 import { watchPathSettings, watchRules } from '../network/path-settings.ts';
 import { conntrackCommand } from './conntrack-command.ts';
-import type { Netfilter } from './iptables.ts';
+import { COMPONENT_CHAIN, type Netfilter } from './iptables.ts';
 import { iptables, iptablesSave } from './iptables-command.ts';
 import { applyChange, iptablesRestore, setSysctl } from './iptables-restore.ts';
 import { nft } from './nft/command.ts';
@@ -52,9 +52,21 @@ function execute(command: Command, me: OneShot, io: Io): CommandResult {
   // The rules of kube-proxy and the network plugins stop only new connections, so their frequent syncs examine no open ones.
   if (me.change !== undefined) return command(network, me, io);
   const hasChanged = watchPathSettings(network);
+  const known = new Set(rulesOfComponents(network.netfilter));
   const result = command(network, me, io);
+  if (rulesOfComponents(network.netfilter).some((rule) => !known.has(rule))) {
+    network.netfilter.hasForeignRules = true;
+    network.netfilter.isPlain = undefined;
+  }
   if (hasChanged()) io.networkChanged();
   return result;
+}
+
+/** The rules in the chains that connections between machines skip; see `directRoute`. */
+function rulesOfComponents({ tables }: Netfilter): readonly unknown[] {
+  return [...tables.values()].flatMap(({ chains }) =>
+    [...chains].flatMap(([name, { rules }]) => (COMPONENT_CHAIN.test(name) ? rules : [])),
+  );
 }
 
 function oneShot(name: string, command: Command): Program {

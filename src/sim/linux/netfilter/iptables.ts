@@ -34,7 +34,12 @@ export interface Netfilter {
   nftables: Ruleset | undefined;
   /** Whether the built-in chains only contain jumps to KUBE-* chains (see connection-routing.ts); undefined = must be computed again. */
   isPlain: boolean | undefined;
+  /** A user has added a rule to a chain of a component. */
+  hasForeignRules?: true;
 }
+
+/** The components' own rules in these chains do not affect connections between machines. */
+export const COMPONENT_CHAIN = /^(FLANNEL-|KUBE-|CNI-OUTGOING$)/;
 
 /** The kernel's error as `iptables` prints it; undefined = success. */
 export type Refusal = string | undefined;

@@ -11,7 +11,7 @@ import { nextLot } from '../../kernel/network/samples.ts';
 import { nextFloat } from '../../kernel/random.ts';
 import type { KernelState, Passage, Process, Socket } from '../../kernel/state.ts';
 import { isIpv6 } from '../../lib/address.ts';
-import type { Netfilter } from '../netfilter/iptables.ts';
+import { COMPONENT_CHAIN, type Netfilter } from '../netfilter/iptables.ts';
 import { printRule } from '../netfilter/iptables-print.ts';
 import type { Rule } from '../netfilter/iptables-rule.ts';
 import { onlyProxyFilters } from '../netfilter/nft/ruleset.ts';
@@ -184,6 +184,7 @@ const HOOKS = ['PREROUTING', 'INPUT', 'OUTPUT', 'POSTROUTING'] as const;
 
 function isPlain(netfilter: Netfilter): boolean {
   netfilter.isPlain ??=
+    netfilter.hasForeignRules !== true &&
     (netfilter.nftables === undefined || onlyProxyFilters(netfilter.nftables)) &&
     [...netfilter.tables.values()].every(({ chains }) =>
       HOOKS.every((hook) => {
@@ -198,7 +199,7 @@ function isPlain(netfilter: Netfilter): boolean {
 function letsHostsPass(rule: Rule): boolean {
   const { target } = rule;
   if (target?.target === 'ACCEPT') return printRule(rule).includes('-m mark ');
-  return target?.target === 'jump' && /^(FLANNEL-|KUBE-|CNI-OUTGOING$)/.test(target.chain);
+  return target?.target === 'jump' && COMPONENT_CHAIN.test(target.chain);
 }
 
 function resultOf(state: KernelState, end: RouteOutcome): RouteResult {

@@ -197,7 +197,8 @@ export class ControlPlane {
 
   /** The answer to a request from the same host, or the error. */
   request(address: string, request: unknown): unknown {
-    this.kernel.as(this.process('api'), (io) => io.request(address, request, { tag: 'test', timeoutMs: 100 }));
+    const options = { tag: 'test', timeoutMs: 100, tls: { insecureSkipVerify: true } };
+    this.kernel.as(this.process('api'), (io) => io.request(address, request, options));
     this.advance(0.2);
     return this.api.answer;
   }

@@ -1,5 +1,5 @@
 /**
- * Creates the IPAddresses that Services lack, and deletes those that no Service uses.
+ * Creates the IPAddresses that Services lack, and deletes those that their Service does not use.
  * @source pkg/registry/core/service/ipallocator/controller/repairip.go
  */
 import { contains, parseCidr, parseIp } from '../../../lib/address.ts';
@@ -24,14 +24,15 @@ export function repairAddresses(server: Server): undefined {
   const used = new Set<string>();
   for (const service of cachedIn(me, '/registry/services/specs', ''))
     for (const ip of texts(service, 'spec', 'clusterIPs')) {
-      used.add(ip);
+      used.add(`${service.metadata.namespace}/${service.metadata.name} ${ip}`);
       if (cached(me, ADDRESSES, ip) === undefined) restore(server, service, ip);
     }
   for (const address of cachedIn(me, ADDRESSES, '')) {
     const { name, labels, creationTimestamp = '' } = address.metadata;
-    if (used.has(name) || labels?.['ipaddress.kubernetes.io/managed-by'] !== 'ipallocator.k8s.io') continue;
-    if (io.wallMs() - (parseTime(creationTimestamp) ?? 0) <= GRACE_MS) continue;
     const parent = ['namespace', 'name'].map((field) => text(address, 'spec', 'parentRef', field)).join('/');
+    if (used.has(`${parent} ${name}`) || labels?.['ipaddress.kubernetes.io/managed-by'] !== 'ipallocator.k8s.io')
+      continue;
+    if (io.wallMs() - (parseTime(creationTimestamp) ?? 0) <= GRACE_MS) continue;
     const message = `IPAddress: ${name} for Service ${parent} appears to have leaked: cleaning up`;
     recordWarning(server, CONTROLLER, address, 'IPAddressNotAllocated', message);
     requestSelf(server, { method: 'DELETE', path: `${PATH}/${name}` }, SELF);

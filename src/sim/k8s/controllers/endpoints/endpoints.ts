@@ -12,6 +12,8 @@ import { firstChangeTime, type TriggerTimes, withTriggerTime } from './trigger-t
 
 const MANAGED_BY = 'endpoints.kubernetes.io/managed-by';
 const OVER_CAPACITY = 'endpoints.kubernetes.io/over-capacity';
+/** Old programs elect their leader with Endpoints that have no Service. */
+const LEADER = 'control-plane.alpha.kubernetes.io/leader';
 const MAX_ADDRESSES = 1_000;
 
 export const endpointsController = defineController({
@@ -31,9 +33,10 @@ export const endpointsController = defineController({
   keysOf(change, view) {
     if (change.resource === 'pods') return affectedServices(change, view);
     if (change.resource === 'services' || change.type === 'deleted') return [change.key];
-    // Another client's edit stays until the Service or a pod changes. Its own objects without a Service are left over.
-    const isOwn = change.object.metadata.labels?.[MANAGED_BY] !== undefined;
-    return isOwn && view.get('services', change.key) === undefined ? [change.key] : [];
+    // Another client's edit stays until the Service or a pod changes. Without a Service, its own objects are left over, and at the start all are.
+    const { labels, annotations } = change.object.metadata;
+    const isLeftOver = labels?.[MANAGED_BY] !== undefined || (annotations?.[LEADER] === undefined && !view.isSynced);
+    return isLeftOver && view.get('services', change.key) === undefined ? [change.key] : [];
   },
   reconcile,
 });

@@ -127,6 +127,7 @@ export const controllerManagerMachine = setup({
 export const controllerManagerProgram: Program = {
   name: 'kube-controller-manager',
   omitsTls: true,
+  needsTls: true,
   help: controllerManagerHelp,
   cpu: { idleMillis: 8, eventUs: 1_500 },
   machine: controllerManagerMachine,

@@ -6,7 +6,7 @@ import type { ApiReply } from '../../client/api-client.ts';
 import { indexed } from '../../client/informer.ts';
 import { klog } from '../../client/klog.ts';
 import type { Controller, View, WriteFailure } from '../controller.ts';
-import type { ObjectOf, ResourceName } from '../resources.ts';
+import { type ObjectOf, type ResourceName, resources } from '../resources.ts';
 import type { ControllerManager } from './memory.ts';
 
 export function viewOf(me: ControllerManager, io: Io, controller: Controller, id = '', readReply?: ApiReply): View {
@@ -34,6 +34,9 @@ class CacheView implements View {
   }
   get monotonicMs(): number {
     return Math.floor(this.#io.now / 1_000);
+  }
+  get isSynced(): boolean {
+    return resources.synced(this.#me.caches);
   }
   get failure(): WriteFailure | undefined {
     return this.#me.failures.get(this.#id);

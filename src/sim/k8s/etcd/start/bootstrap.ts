@@ -364,7 +364,9 @@ export function openPorts(server: Server, io: Io): boolean {
       const port = portOfUrl(url);
       const known = host === '127.0.0.1' || host === '0.0.0.0' || host === io.ip;
       const problem = !known
-        ? 'bind: cannot assign requested address'
+        ? host.includes(':')
+          ? 'not simulated: IPv6 in etcd'
+          : 'bind: cannot assign requested address'
         : io.listen(port, { ip: host, tls })
           ? undefined
           : 'bind: address already in use';
