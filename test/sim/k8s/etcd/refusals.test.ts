@@ -65,13 +65,6 @@ it('says that it cannot compare a name with the address of a member', () => {
   expect(world.log('extra')).toContain('not simulated: resolving http://cp-1:2380');
 });
 
-it('forgets a first start that could not open its ports', () => {
-  const world = running(1, '--listen-peer-urls=http://10.0.0.99:2380');
-  world.start('cp-1', world.args('cp-1', ['cp-1'], 'new'));
-  world.run(2);
-  expect(world.log('cp-1')).not.toContain('already been initialized');
-});
-
 it('writes a nested transaction to the log, even if it only reads', () => {
   const world = running(1);
   const index = () => world.good<'Status'>('cp-1', { method: 'Status' }).raftIndex;

@@ -48,6 +48,13 @@ describe('a new member', () => {
     expect([world.state('cp-1'), world.error('cp-1', get('a'))]).toEqual(['leader', answer]);
   });
 
+  it('forgets a first start that could not open its ports', () => {
+    const world = running(1, '--listen-peer-urls=http://10.0.0.99:2380');
+    world.start('cp-1');
+    world.run(2);
+    expect(world.logged('cp-1', 'Initialize and start etcd server')).toHaveLength(2);
+  });
+
   it('may start late if it has never published its name', () => {
     const world = new EtcdWorld(3);
     world.kill('cp-3');
