@@ -403,6 +403,8 @@ function interrupt(run: ShellRun, tasks: readonly Task[], runsTraps: boolean): v
   if (!runsTraps && !task.isInteractive) task.traps = new Map();
   if (task.isInteractive) returnToPrompt(run, INTERRUPTED);
   else exitShell(run, INTERRUPTED);
+  if (trap !== undefined && !task.isInteractive && !/\bexit\b/.test(trap))
+    run.io.meetLimit('not simulated: a script that goes on after its trap for Ctrl-C; it has ended');
   if (trap) runTrap(run, trap);
   task.wait = { k: 'children', pids: tasks.filter(({ parent }) => parent === task.pid).map(({ pid }) => pid) };
 }

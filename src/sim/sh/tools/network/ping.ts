@@ -7,7 +7,7 @@ import type { ShellRun } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { fail, notSimulated, readOptions, usage } from '../options.ts';
-import { beginFetch, MAX_SECONDS, outcomeOf, restart } from './fetching.ts';
+import { beginFetch, MAX_SECONDS, noteInternet, outcomeOf, restart } from './fetching.ts';
 import type { Fetch, FetchOutcome } from './http-client.ts';
 import { NETWORK_UNREACHABLE } from './http-messages.ts';
 
@@ -89,9 +89,13 @@ export const ping: Tool<PingState> = {
     const outcome = outcomeOf(run, state);
     if (outcome === undefined) return { k: 'fetch', fetch: state };
     if (state.ip === '')
-      return hasCoreutils(run)
-        ? fail(run, `ping: ${host}: Name or service not known`, 2)
-        : fail(run, `ping: bad address '${host}'`);
+      return noteInternet(
+        run,
+        state,
+        hasCoreutils(run)
+          ? fail(run, `ping: ${host}: Name or service not known`, 2)
+          : fail(run, `ping: bad address '${host}'`),
+      );
     const isUnsent = trips.length === 0 && outcome.k === 'failed' && outcome.text === NETWORK_UNREACHABLE;
     if (isUnsent && hasCoreutils(run)) return fail(run, `ping: connect: ${NETWORK_UNREACHABLE}`, 2);
     if (trips.length === 0) write(run, heading(run, state));
