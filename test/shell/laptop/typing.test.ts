@@ -49,7 +49,7 @@ test('Ctrl-C runs the traps of a script', async () => {
     if (text.includes('go')) controller.abort();
   };
   expect(await shell.run('bash wait.sh; echo nor here', write, controller.signal)).toBe(130);
-  expect(output).toBe('go\nstopped\nbye\n2\n');
+  expect(output).toMatch(/^go\nstopped\nbye\n2\nSimulator limit .*a script that goes on after its trap.*\n$/);
 });
 
 test('Ctrl-C in the last command of a script runs its traps too', async () => {
