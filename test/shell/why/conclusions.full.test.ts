@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { create } from './shop.ts';
 import { SLOW, told } from './told.ts';
 
-const workload = (kind: string, name: string, pod = '', container = '') =>
-  create(`{apiVersion: apps/v1, kind: ${kind}, metadata: {name: ${name}}, spec: {selector: {matchLabels: {app: ${name}}},
+const workload = (kind: string, name: string, pod = '', container = '', spec = '') =>
+  create(`{apiVersion: apps/v1, kind: ${kind}, metadata: {name: ${name}}, spec: {${spec} selector: {matchLabels: {app: ${name}}},
     template: {metadata: {labels: {app: ${name}}}, spec: {${pod} containers: [{name: c, image: nginx, ${container}}]}}}}`);
 const PREFERS_NODE_2 = `affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100,
   preference: {matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [node-2]}]}}]}},`;
@@ -13,7 +13,7 @@ describe('why', { timeout: SLOW }, () => {
   test('begins with the StatefulSet whose pod on a lost node is never replaced', async () => {
     const script = `${workload('Deployment', 'web', PREFERS_NODE_2)} ${workload('StatefulSet', 'db', PREFERS_NODE_2)}
       sleep 20; fault inject power node-2; sleep 70`;
-    const cure = 'kubectl taint node/node-2 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute';
+    const cure = 'kubectl taint node node-2 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute';
     const said = await told(
       'small',
       script,
@@ -33,8 +33,7 @@ describe('why', { timeout: SLOW }, () => {
   });
 
   test('offers a priority class to a DaemonSet whose node is full', async () => {
-    const script = `${workload('Deployment', 'fill', PREFERS_NODE_2, 'resources: {requests: {cpu: 1700m}}')}
-      kubectl scale deploy fill --replicas 2; sleep 20
+    const script = `${workload('Deployment', 'fill', PREFERS_NODE_2, 'resources: {requests: {cpu: 1700m}}', 'replicas: 2,')} sleep 20
       ${workload('DaemonSet', 'agent', '', 'resources: {requests: {cpu: 700m}}')} sleep 20`;
     expect(await told('lab', script, 'why ds/agent')).toContain('with priorityClassName: system-node-critical');
   });

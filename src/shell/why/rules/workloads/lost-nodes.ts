@@ -7,7 +7,7 @@ import { text } from '../../../../sim/lib/fields.ts';
 import { type Finding, type Investigation, remark } from '../../core/finding.ts';
 import { refTo } from '../../core/object-refs.ts';
 import { topOwnerOf } from '../../readers/owners.ts';
-import { kubectl, shownBy } from '../../readers/places.ts';
+import { shownBy } from '../../readers/places.ts';
 import { claimsOf } from '../storage/claims.ts';
 import { whyVolumeElsewhere } from './placement.ts';
 
@@ -28,7 +28,7 @@ export function aboutReplacement(context: Investigation, pod: Pod): readonly Fin
     remark({ kind: 'waitsForEnd', subject, node: name }),
     !isTied
       ? shownBy(
-          kubectl('taint', node, `${OUT_OF_SERVICE}=nodeshutdown:NoExecute`),
+          `kubectl taint node ${name} ${OUT_OF_SERVICE}=nodeshutdown:NoExecute`,
           remark({ kind: 'outOfService', node: name }),
         )
       : remark({ kind: 'needsItsNode', node: name }),
