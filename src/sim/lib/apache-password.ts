@@ -18,7 +18,7 @@ export function userOf(header: string | undefined, users: readonly string[]): st
 }
 
 /** @returns undefined for kinds of hashes that are not simulated, such as bcrypt */
-function isPassword(password: string, hash: string): boolean | undefined {
+export function isPassword(password: string, hash: string): boolean | undefined {
   if (hash.startsWith('{SHA}')) return hash === shaHash(password);
   const salt = /^\$apr1\$([^$]*)\$/.exec(hash)?.[1];
   if (salt !== undefined) return hash === apacheHash(password, salt);

@@ -15,7 +15,7 @@ const answer = async (world: World, question: string) => (await shellIn(world).r
 
 const nginx = (directives: string) =>
   `kubectl create configmap site --from-literal=default.conf='server { listen 80; location / { ${directives} root /usr/share/nginx/html; } }' --dry-run=client -o yaml | kubectl apply -f - >/dev/null`;
-const PROTECTED = `${nginx('auth_basic "staff";')}
+const MIRRORED = `${nginx('mirror /copy;')}
 kubectl apply -f - >/dev/null <<END
 apiVersion: v1
 kind: Pod
@@ -29,8 +29,7 @@ spec:
     livenessProbe: {httpGet: {path: /, port: 80}}
 END
 kubectl expose pod web --port 80 >/dev/null; sleep 20`;
-const AUTH_BASIC =
-  'Simulator limit (pod/web): not simulated: "auth_basic" in /etc/nginx/conf.d/default.conf:1 is accepted without any effect';
+const MIRROR = 'Simulator limit (pod/web): not simulated: "mirror" in /etc/nginx/conf.d/default.conf:1';
 
 const IMAGE = 'ghcr.io/example-school/course-frontend:release';
 const pod = (name: string, script: string) =>
@@ -44,18 +43,18 @@ describe('a directive of nginx without effect', { timeout: SLOW }, () => {
       out: (text: string) => order.push(`out ${text}`),
       err: (text: string) => order.push(`err ${text}`),
     };
-    const { exitCode } = await shell.runScript(`${PROTECTED}; echo next; sleep 20; (exit 3)`, { screen });
-    expect(order).toEqual([`err ${AUTH_BASIC}\n`, 'out next\n']);
+    const { exitCode } = await shell.runScript(`${MIRRORED}; echo next; sleep 20; (exit 3)`, { screen });
+    expect(order).toEqual([`err ${MIRROR}\n`, 'out next\n']);
     expect(exitCode).toBe(3);
   });
 
   test('begins the answers that it touches, until nginx has loaded another configuration', async () => {
     const { shell, world } = laptop();
     await shell.runScript(
-      `${pod('other', 'sleep 999')}; ${pod('client', 'while sleep 5; do wget -qO- web; done')}; ${PROTECTED}`,
+      `${pod('other', 'sleep 999')}; ${pod('client', 'while sleep 5; do wget -qO- web; done')}; ${MIRRORED}`,
     );
     for (const subject of ['', 'pod/web', 'service/web', 'configmap/site', 'pod/client', 'http://web --from other'])
-      expect(firstLine(await answer(world, `why ${subject}`)), subject).toBe(AUTH_BASIC);
+      expect(firstLine(await answer(world, `why ${subject}`)), subject).toBe(MIRROR);
     for (const subject of ['pod/other', 'etcd'])
       expect(await answer(world, `why ${subject}`), subject).not.toContain('not simulated');
     await shell.runScript(`${nginx('')}; sleep 100; kubectl exec web -- nginx -s reload; sleep 1`);
@@ -65,10 +64,10 @@ describe('a directive of nginx without effect', { timeout: SLOW }, () => {
   test('stays in a fork and in a saved cluster, and goes with a rewind', async () => {
     const { shell, world } = laptop();
     const before = world.now;
-    await shell.runScript(PROTECTED);
+    await shell.runScript(MIRRORED);
     expect(sessionFromJson(JSON.stringify(world.save())).ok).toBe(true);
     const opened = worldFromSavedState(world.spec, world.seed, JSON.parse(JSON.stringify(world.save().image))).world;
-    for (const copy of [world.fork(), opened]) expect(firstLine(await answer(copy, 'why pod/web'))).toBe(AUTH_BASIC);
+    for (const copy of [world.fork(), opened]) expect(firstLine(await answer(copy, 'why pod/web'))).toBe(MIRROR);
     expect(await say(shellIn(opened), 'sleep 1')).toBe('');
     world.rewind(before);
     expect(world.kernel.state.limits.size).toBe(0);

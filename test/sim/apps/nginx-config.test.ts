@@ -1,12 +1,13 @@
 /** Error messages of `nginx -t`. */
 import { describe, expect, it } from 'vitest';
+import { configProblem } from '../../../src/sim/apps/nginx/check.ts';
 import { readNginxConfig } from '../../../src/sim/apps/nginx/config.ts';
 
 const errorOf = (text: string, others: Readonly<Record<string, string>> = {}) => {
   const files: Readonly<Record<string, string>> = { '/nginx.conf': text, ...others };
   const match = (pattern: string) => Object.keys(files).filter((path) => path.startsWith(pattern.split('*')[0]!));
   const result = readNginxConfig('/nginx.conf', { read: (path) => files[path], isForbidden: () => false, match });
-  return result.ok ? undefined : result.error;
+  return result.ok ? configProblem(result.directives) : result.error;
 };
 
 describe('nginx -t', () => {
@@ -23,6 +24,10 @@ describe('nginx -t', () => {
     ['server { }', '"server" directive is not allowed here in /nginx.conf:1'],
     ['http { sever { } }', 'unknown directive "sever" in /nginx.conf:1'],
     ['http { root; }', 'invalid number of arguments in "root" directive in /nginx.conf:1'],
+    ['http { server { return 200 $BACKEND; } }', 'unknown "backend" variable'],
+    ['http { access_log /log json; }', 'unknown log format "json" in /nginx.conf:1'],
+    ['http { server { location / { proxy_pass web:80; } } }', 'invalid URL prefix in /nginx.conf:1'],
+    ['http { server { location / {} location / {} } }', 'duplicate location "/" in /nginx.conf:1'],
     ['include /gone.conf;', 'open() "/gone.conf" failed (2: No such file or directory) in /nginx.conf:1'],
   ])('%s', (text, error) => {
     expect(errorOf(text)).toBe(error);

@@ -24,7 +24,6 @@ import {
   goLog,
   type HandlerResponse,
   type HttpCall,
-  headerOf,
   headersOf,
   httpError,
   logRequest,
@@ -33,6 +32,7 @@ import {
   responseOf,
   serveRoutes,
 } from '../shared/go-http.ts';
+import { headerOf } from '../shared/http-text.ts';
 import { endNotSimulated, type IncomingRequest, type Server, type ServerRun } from '../shared/server.ts';
 
 const FLAGS: FlagTable = {

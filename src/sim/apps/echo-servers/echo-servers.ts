@@ -8,13 +8,13 @@ import { containerFiles } from '../shared/container-files.ts';
 import {
   type HandlerResponse,
   type HttpCall,
-  headerOf,
   headersOf,
   hostOf,
   httpCallOf,
   responseOf,
   serveRoutes,
 } from '../shared/go-http.ts';
+import { headerOf } from '../shared/http-text.ts';
 import { end, httpRequestOf, isProbe, print, replyAfter, type Server, type ServerRun } from '../shared/server.ts';
 
 /** @returns false after exiting because the port is in use */

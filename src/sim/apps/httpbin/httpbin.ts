@@ -10,13 +10,13 @@ import { SECOND } from '../../lib/units.ts';
 import {
   type HandlerResponse,
   type HttpCall,
-  headerOf,
   headersOf,
   hostOf,
   httpCallOf,
   httpError,
   responseOf,
 } from '../shared/go-http.ts';
+import { headerOf } from '../shared/http-text.ts';
 import { end, httpRequestOf, isProbe, print, replyAfter, type Server, type ServerRun } from '../shared/server.ts';
 
 interface Flavour {

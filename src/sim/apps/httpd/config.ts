@@ -1,7 +1,8 @@
 /** Parses Apache's configuration: directives, sections, includes and modules. Reports the errors that `httpd -t` prints. @source httpd server/config.c */
 import { matchesGlob } from '../../lib/regex/glob.ts';
+import { validSteadyRegex } from '../../lib/regex/steady-regex.ts';
 import type { ContainerFiles } from '../shared/container-files.ts';
-import { APACHE_MODULES, BUILT_IN, OTHER_MODULES } from './directives.ts';
+import { APACHE_MODULES, BUILT_IN, KNOWN, OTHER_MODULES } from './directives.ts';
 
 export interface ApacheDirective {
   /** In lower case. */
@@ -99,8 +100,7 @@ function readText(reader: Reader, file: string, text: string): ApacheDirective[]
     const words = wordsOf(expand(reader, opening?.[2] ?? content));
     if (opening !== null) {
       const title = opening[1]!;
-      const fails =
-        CONDITIONS.has(title.toLowerCase()) && !isConditionTrue(reader, title.toLowerCase(), words[0] ?? '');
+      const fails = CONDITIONS.has(title.toLowerCase()) && !isConditionTrue(reader, title.toLowerCase(), words);
       open.push({ title, args: words, line, into: [], isSkipped: isSkipped || fails });
       continue;
     }
@@ -115,18 +115,29 @@ function readText(reader: Reader, file: string, text: string): ApacheDirective[]
 
 const CONDITIONS: ReadonlySet<string> = new Set(['ifmodule', 'ifdefine', 'ifversion', 'iffile']);
 
-function isConditionTrue({ modules, values, files }: Reader, name: string, given: string): boolean {
+function isConditionTrue({ modules, values, files }: Reader, name: string, words: readonly string[]): boolean {
+  const [given = ''] = words;
   const isNegated = given.startsWith('!');
   const wanted = given.replace(/^!/, '');
   const module = wanted.replace(/_module$/, '').replace(/^mod_(.*)\.c$/, '$1');
   const isTrue =
-    name === 'ifversion' ||
-    (name === 'ifmodule'
-      ? modules.has(module)
-      : name === 'iffile'
-        ? files.stat(wanted) !== undefined
-        : values.has(wanted));
+    name === 'ifversion'
+      ? isVersion(values.get('HTTPD_VERSION') ?? '2.4.68', words.length > 1 ? wanted : '=', words.at(-1) ?? '')
+      : name === 'ifmodule'
+        ? modules.has(module)
+        : name === 'iffile'
+          ? files.stat(wanted) !== undefined
+          : values.has(wanted);
   return isTrue !== isNegated;
+}
+
+/** @param operator  `=`, `<`, `<=`, `>`, `>=`, or `~` for a regular expression */
+function isVersion(own: string, operator: string, wanted: string): boolean {
+  if (operator === '~' || wanted.startsWith('/'))
+    return validSteadyRegex(wanted.replace(/^\/(.*)\/$/, '$1'))?.test(own) === true;
+  const numberOf = (version: string) =>
+    `${version}.0.0`.split('.', 3).reduce((sum, part) => sum * 1_000 + Number(part), 0);
+  return operator.includes('<=>'.charAt(Math.sign(numberOf(own) - numberOf(wanted)) + 1));
 }
 
 function wordsOf(text: string): string[] {
@@ -212,15 +223,6 @@ function included(
 }
 
 type DirectiveContext = 'server' | 'directory';
-
-/** Directive in lower case → its module and the context it is allowed in. */
-const KNOWN = new Map(
-  Object.entries(APACHE_MODULES).flatMap(([module, places]) =>
-    Object.entries(places).flatMap(([place, names]: [string, string]) =>
-      names.split(/\s+/).map((name) => [name.toLowerCase(), { module, place, name }] as const),
-    ),
-  ),
-);
 
 /** Number of arguments, and the error message for any other number. */
 const ARGUMENTS: Readonly<Record<string, readonly [least: number, most: number, problem: string]>> = {

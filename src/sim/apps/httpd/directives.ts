@@ -159,3 +159,17 @@ export const OTHER_MODULES: ReadonlySet<string> = new Set(
 
 /** Modules compiled into the program. */
 export const BUILT_IN = ['core', 'so', 'http_core'];
+
+/** Directive in lower case → its module and the context it is allowed in. */
+export const KNOWN = new Map(
+  Object.entries(APACHE_MODULES).flatMap(([module, places]) =>
+    Object.entries(places).flatMap(([place, names]: [string, string]) =>
+      names.split(/\s+/).map((name) => [name.toLowerCase(), { module, place, name }] as const),
+    ),
+  ),
+);
+
+/** @param name  in lower case */
+export function titleOf(name: string): string {
+  return (KNOWN.get(name)?.name ?? name).replace(/^<.*/, '$&>');
+}

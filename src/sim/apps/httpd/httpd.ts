@@ -5,11 +5,10 @@ import type { CallId, ServerTls } from '../../kernel/io.ts';
 import { checkKeyPair } from '../../lib/certificates/certificate.ts';
 import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { NO_TLS_SERVER } from '../../lib/network/tls-errors.ts';
-import { withinPatternLimits } from '../../lib/regex/limit.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { containerConfigOf } from '../../linux/container/container-process.ts';
 import { containerFiles, workerFiles, workerProblem } from '../shared/container-files.ts';
-import { clientPort, headerOf, hostOf } from '../shared/go-http.ts';
+import { clientPort, hostOf } from '../shared/go-http.ts';
 import {
   end,
   httpRequestOf,
@@ -19,10 +18,12 @@ import {
   type Server,
   type ServerRun,
 } from '../shared/server.ts';
-import { type ApacheDirective, readApacheConfig } from './config.ts';
-import { type ApacheAnswer, answerApache, certificateFiles, listensOf, type Problem, page } from './serve.ts';
-
-const ROOT = '/usr/local/apache2';
+import { type ApacheDirective, portOf, readApacheConfig } from './config.ts';
+import { isLacking, limitOf } from './lacking.ts';
+import { logError, logRequest } from './logs.ts';
+import { type Directives, isOn, setting, siteFor } from './sections.ts';
+import { answerApache, answerProxied } from './serve.ts';
+import { type Problem, page, ROOT, type Visit } from './visit.ts';
 
 interface Httpd {
   directives: readonly ApacheDirective[];
@@ -35,6 +36,8 @@ interface ProxiedRequest {
   readonly request: AppRequest;
   readonly address: string;
   readonly host: string;
+  /** Absent in what earlier versions saved. */
+  readonly port?: number;
 }
 
 export const httpd: Server<Httpd, ProxiedRequest, AppResponse> = {
@@ -129,13 +132,13 @@ const WORKER = { uid: 33, gid: 33, groups: [33] };
 
 function logReady(run: ServerRun<Httpd>): void {
   const { me, state } = run;
-  if (hasDirective(state.directives, 'rewriterule')) log(run, 'rewrite:warn', 'not simulated: RewriteRule');
+  for (const found of allDirectives(state.directives).filter(isLacking)) run.io.log(limitOf(found).message);
   log(run, 'mpm_event:notice', `AH00489: Apache/${versionOf(run)} (Unix) configured -- resuming normal operations`);
   log(run, 'core:notice', `AH00094: Command line: 'httpd ${me.args.join(' ') || '-D FOREGROUND'}'`);
 }
 
-function hasDirective(directives: readonly ApacheDirective[], wanted: string): boolean {
-  return directives.some(({ name, block = [] }) => name === wanted || hasDirective(block, wanted));
+function allDirectives(directives: Directives): Directives {
+  return directives.flatMap((each) => [each, ...allDirectives(each.block ?? [])]);
 }
 
 /** Reloads the configuration. The sender of the signal has already checked it. */
@@ -149,6 +152,7 @@ function reload(run: ServerRun<Httpd>): void {
   }
   for (const port of listensOf(state.directives)) io.unlisten(port);
   state.directives = config.directives;
+  io.endLimits();
   if (listen(run)) logReady(run);
 }
 
@@ -189,13 +193,28 @@ function listen(run: ServerRun<Httpd>): boolean {
       end(run, 1, tls);
       return false;
     }
-    if (io.listen(port, { tls })) continue;
+    const own = state.directives.filter(({ name, args }) => name === 'listen' && portOf(args[0] ?? '') === port);
+    const isLocal = own.every(({ args: [address = ''] }) => /^(127\.|localhost:|\[::1\])/.test(address));
+    if (io.listen(port, { tls, ip: isLocal ? '127.0.0.1' : undefined })) continue;
     const taken = (address: string) =>
       `(98)Address already in use: AH00072: make_sock: could not bind to address ${address}:${port}\n`;
     end(run, 1, `${taken('[::]')}${taken('0.0.0.0')}${none}`);
     return false;
   }
   return true;
+}
+
+function listensOf(directives: Directives): number[] {
+  return [...new Set(directives.flatMap(({ name, args }) => (name === 'listen' ? [portOf(args[0] ?? '')] : [])))];
+}
+
+/** Paths of the certificate and key for a port. */
+function certificateFiles(directives: Directives, port: number): readonly [string, string] | undefined {
+  const site = siteFor(directives, port, '');
+  const [engine, certificate, key] = ['sslengine', 'sslcertificatefile', 'sslcertificatekeyfile'].map(
+    (name) => setting(site, name)?.[0],
+  );
+  return engine?.toLowerCase() === 'on' && certificate !== undefined ? [certificate, key ?? certificate] : undefined;
 }
 
 function tlsOf(run: ServerRun<Httpd>, port: number): ServerTls | string | undefined {
@@ -211,63 +230,56 @@ function tlsOf(run: ServerRun<Httpd>, port: number): ServerTls | string | undefi
     : `AH02565: Certificate and private key from ${paths[0]} and ${paths[1]} do not match`;
 }
 
+function visitOf(run: ServerRun<Httpd>, request: AppRequest, ip: string, port: number): Visit {
+  const site = siteFor(run.state.directives, port, hostOf(request));
+  const isSecure = isOn(site, 'sslengine');
+  return {
+    site,
+    files: workerFiles(run, WORKER),
+    request,
+    ip,
+    serverIp: run.io.ip,
+    port,
+    isSecure,
+    version: versionOf(run),
+  };
+}
+
 function onRequest(run: ServerRun<Httpd>, received: IncomingRequest): void {
-  const { io, state } = run;
   const { call, port, fromIp } = received;
   const request = httpRequestOf(run, received);
   if (request === undefined) return;
-  const title = `Apache/${versionOf(run)} (Unix)`;
-  const incoming = { directives: state.directives, files: workerFiles(run, WORKER), root: ROOT, request, port, title };
-  const answer = withinPatternLimits<ApacheAnswer>(
-    () => answerApache(incoming),
-    (text) => ({ kind: 'answers', response: { status: 501, body: `${text}\n` }, problem: { module: 'core', text } }),
-  );
-  if (answer.kind === 'answers') {
-    if (answer.problem !== undefined) logProblem(run, answer.problem, `${fromIp}:${clientPort(call)}`);
-    reply(run, call, request, fromIp, answer.response);
+  const visit = visitOf(run, request, fromIp, port);
+  const answer = answerApache(visit);
+  if ('response' in answer) {
+    reply(run, call, visit, answer.response, answer.problem);
     return;
   }
-  const { address, host, isSecure, path, connectTimeoutMs, readTimeoutMs } = answer;
-  const forwarded = {
-    'X-Forwarded-For': fromIp,
-    'X-Forwarded-Host': hostOf(request),
-    'X-Forwarded-Server': io.hostname,
-  };
-  const passed: ProxiedRequest = { call, fromIp, request, address, host };
-  const sent = { ...request, path, headers: { ...request.headers, Host: host, ...forwarded } };
-  io.request(address, sent, {
-    tag: passed,
-    timeoutMs: 0,
-    connectTimeoutMs,
-    readTimeoutMs,
-    tls: isSecure ? { insecureSkipVerify: true, isStrict: true } : undefined,
-  });
+  const { address, host, isSecure, connectTimeoutMs, readTimeoutMs } = answer;
+  const tag: ProxiedRequest = { call, fromIp, request, address, host, port };
+  const tls = isSecure ? { insecureSkipVerify: true, isStrict: true } : undefined;
+  run.io.request(address, answer.request, { tag, timeoutMs: 0, connectTimeoutMs, readTimeoutMs, tls });
 }
 
 function onReply(run: ServerRun<Httpd>, { tag, ok, body, error }: ReplyEvent<ProxiedRequest, AppResponse>): void {
-  const { call, fromIp, request, address, host } = tag;
-  const title = `Apache/${versionOf(run)} (Unix)`;
-  const client = `${fromIp}:${clientPort(call)}`;
+  const { call, fromIp, request, address, host, port = 80 } = tag;
+  const visit = visitOf(run, request, fromIp, port);
+  const fail = (status: number, module: string, text: string, reason?: string) =>
+    reply(run, call, visit, answerProxied(visit, page(status, reason).response, true), { module, text });
   if (ok) {
-    reply(run, call, request, fromIp, body);
+    reply(run, call, visit, answerProxied(visit, body, false));
     return;
   }
   const name = host.replace(/:\d+$/, '');
   const reason = proxyErrorOf(error, name);
   if (reason !== undefined) {
-    logProblem(run, { module: 'proxy', text: `AH00898: ${reason} returned by ${request.path}` }, client);
-    reply(run, call, request, fromIp, page({ title }, 500, reason).response);
+    fail(500, 'proxy', `AH00898: ${reason} returned by ${request.path}`, reason);
     return;
   }
   const isTimeout = /timeout|deadline/.test(error);
   const why = isTimeout ? '(110)Connection timed out' : '(111)Connection refused';
   log(run, 'proxy:error', `${why}: AH00957: http: attempt to connect to ${address} (${host}) failed`);
-  logProblem(
-    run,
-    { module: 'proxy_http', text: `AH01114: HTTP: failed to make connection to backend: ${name}` },
-    client,
-  );
-  reply(run, call, request, fromIp, page({ title }, 503).response);
+  fail(503, 'proxy_http', `AH01114: HTTP: failed to make connection to backend: ${name}`);
 }
 
 /** The reason on the page of a request that could not be passed on. A failed connection has none. */
@@ -276,32 +288,20 @@ function proxyErrorOf(error: string, name: string): string | undefined {
   return error.includes('lookup') ? `DNS lookup failure for: ${name}` : undefined;
 }
 
-function log(run: ServerRun, source: string, text: string): void {
-  const ms = run.io.wallMs();
-  const micros = String((Math.floor(ms) % 1_000) * 1_000 + (run.io.now % 1_000)).padStart(6, '0');
-  const when = `${formatDate(ms, '%a %b %d %T')}.${micros} ${formatDate(ms, '%Y')}`;
-  print(run, `[${when}] [${source}] [pid 1:tid 1] ${text}\n`, 'stderr');
+function log(run: ServerRun<Httpd>, source: string, text: string): void {
+  logError(run, [run.state.directives], source, text);
 }
 
-function logProblem(run: ServerRun, { module, text }: Problem, client: string): void {
-  log(run, `${module}:error`, `[client ${client}] ${text}`);
-}
-
-function reply(run: ServerRun<Httpd>, call: CallId, request: AppRequest, fromIp: string, response: AppResponse): void {
-  const format = run.state.directives.findLast(({ name }) => name === 'customlog')?.args[1];
-  const when = formatDate(run.io.wallMs(), '%d/%b/%Y:%T %z');
-  const line = `${fromIp} - - [${when}] "${request.method} ${request.path} HTTP/1.1" ${response.status} ${response.body.length || '-'}`;
-  const more =
-    format === 'combined'
-      ? ` "${headerOf(request, 'Referer') ?? '-'}" "${headerOf(request, 'User-Agent') ?? '-'}"`
-      : '';
-  if (format !== undefined && !isProbe(request)) print(run, `${line}${more}\n`);
+function reply(run: ServerRun<Httpd>, call: CallId, visit: Visit, response: AppResponse, problem?: Problem): void {
+  if (problem !== undefined)
+    logError(run, visit.site, `${problem.module}:error`, `[client ${visit.ip}:${clientPort(call)}] ${problem.text}`);
+  if (!isProbe(visit.request)) logRequest(run, visit, response);
   run.io.reply(call, response);
 }
 
 /** Writes to the log like Apache in PHP's images. */
 export function apacheLog(run: ServerRun, text: string): void {
-  log(run, 'core:notice', text);
+  logError(run, [], 'core:notice', text);
 }
 
 export function logAccess(run: ServerRun, request: AppRequest, fromIp: string, status: number): void {
@@ -317,7 +317,7 @@ export const phpApache: Server = {
   init: () => ({}),
   start(run) {
     if (!run.io.listen(80)) end(run, 1, 'no listening sockets available, shutting down\nAH00015: Unable to open logs');
-    else log(run, 'core:notice', "AH00094: Command line: 'apache2 -D FOREGROUND'");
+    else apacheLog(run, "AH00094: Command line: 'apache2 -D FOREGROUND'");
   },
   onRequest(run, incoming) {
     const { io } = run;

@@ -5,6 +5,7 @@
 
 import { deepFreeze } from '../../kernel/clone.ts';
 import { parentOf } from '../../lib/paths.ts';
+import { BLOCKS, DATA_BLOCKS, isSimpleDirective } from './directives.ts';
 
 export interface Directive {
   readonly name: string;
@@ -37,60 +38,6 @@ interface Token {
   readonly line: number;
   readonly isQuoted: boolean;
 }
-
-/** Block directives → contexts they are allowed in. */
-const BLOCKS: Readonly<Record<string, string>> = {
-  events: 'main',
-  http: 'main',
-  stream: 'main',
-  mail: 'main',
-  server: 'http stream mail upstream',
-  upstream: 'http stream',
-  location: 'server location',
-  if: 'server location',
-  limit_except: 'location',
-  map: 'http stream',
-  geo: 'http stream',
-  split_clients: 'http stream',
-  types: 'http server location',
-};
-
-/** Other known directives. */
-const SIMPLE = new Set(
-  `absolute_redirect accept_mutex access_log add_header add_trailer aio alias allow ancient_browser auth_basic auth_basic_user_file auth_request
-auth_request_set autoindex autoindex_exact_size autoindex_format autoindex_localtime break charset charset_types chunked_transfer_encoding
-client_body_buffer_size client_body_in_file_only client_body_temp_path client_body_timeout client_header_buffer_size client_header_timeout
-client_max_body_size connection_pool_size daemon debug_connection debug_points default_type deny directio disable_symlinks empty_gif env error_log
-error_page etag expires fastcgi_buffer_size fastcgi_buffering fastcgi_buffers fastcgi_busy_buffers_size fastcgi_cache fastcgi_cache_key
-fastcgi_cache_path fastcgi_cache_valid fastcgi_connect_timeout fastcgi_hide_header fastcgi_index fastcgi_intercept_errors fastcgi_param fastcgi_pass
-fastcgi_read_timeout fastcgi_send_timeout fastcgi_split_path_info fastcgi_temp_path grpc_pass grpc_read_timeout grpc_send_timeout grpc_set_header
-gunzip gzip gzip_buffers gzip_comp_level gzip_disable gzip_http_version gzip_min_length gzip_proxied gzip_static gzip_types gzip_vary hash http2
-http3 if_modified_since ignore_invalid_headers include index internal ip_hash js_content js_import js_path js_set keepalive keepalive_disable
-keepalive_requests keepalive_time keepalive_timeout large_client_header_buffers least_conn limit_conn limit_conn_zone limit_rate limit_rate_after
-limit_req limit_req_log_level limit_req_status limit_req_zone lingering_close listen load_module lock_file log_format log_not_found log_subrequest
-master_process merge_slashes mirror multi_accept open_file_cache open_file_cache_errors open_file_cache_min_uses open_file_cache_valid
-open_log_file_cache output_buffers pcre_jit pid port_in_redirect preread_buffer_size proxy_bind proxy_buffer_size proxy_buffering proxy_buffers
-proxy_busy_buffers_size proxy_cache proxy_cache_bypass proxy_cache_key proxy_cache_lock proxy_cache_methods proxy_cache_min_uses proxy_cache_path
-proxy_cache_use_stale proxy_cache_valid proxy_connect_timeout proxy_cookie_domain proxy_cookie_path proxy_hide_header proxy_http_version
-proxy_ignore_client_abort proxy_ignore_headers proxy_intercept_errors proxy_max_temp_file_size proxy_method proxy_next_upstream
-proxy_next_upstream_timeout proxy_next_upstream_tries proxy_no_cache proxy_pass proxy_pass_header proxy_pass_request_body
-proxy_pass_request_headers proxy_protocol proxy_read_timeout proxy_redirect proxy_request_buffering proxy_responses proxy_send_timeout
-proxy_set_body proxy_set_header proxy_socket_keepalive proxy_ssl_certificate proxy_ssl_certificate_key proxy_ssl_name proxy_ssl_protocols
-proxy_ssl_server_name proxy_ssl_session_reuse proxy_ssl_trusted_certificate proxy_ssl_verify proxy_store proxy_temp_path proxy_timeout random
-random_index real_ip_header real_ip_recursive recursive_error_pages referer_hash_bucket_size reset_timedout_connection resolver resolver_timeout
-return rewrite rewrite_log root satisfy scgi_pass scgi_temp_path secure_link secure_link_md5 send_timeout sendfile sendfile_max_chunk server
-server_name server_name_in_redirect server_names_hash_bucket_size server_names_hash_max_size server_tokens set set_real_ip_from slice ssi ssl
-ssl_buffer_size ssl_certificate ssl_certificate_key ssl_ciphers ssl_client_certificate ssl_crl ssl_dhparam ssl_early_data ssl_ecdh_curve
-ssl_password_file ssl_prefer_server_ciphers ssl_preread ssl_protocols ssl_session_cache ssl_session_tickets ssl_session_timeout ssl_stapling
-ssl_stapling_verify ssl_trusted_certificate ssl_verify_client ssl_verify_depth stub_status sub_filter sub_filter_once sub_filter_types
-tcp_nodelay tcp_nopush thread_pool timer_resolution try_files types_hash_bucket_size types_hash_max_size underscores_in_headers
-uninitialized_variable_warn use user userid uwsgi_param uwsgi_pass uwsgi_temp_path valid_referers variables_hash_bucket_size
-variables_hash_max_size worker_aio_requests worker_connections worker_cpu_affinity worker_priority worker_processes worker_rlimit_core
-worker_rlimit_nofile worker_shutdown_timeout working_directory xslt_stylesheet zone`.split(/\s+/),
-);
-
-/** Blocks that contain data instead of directives. */
-const DATA_BLOCKS: ReadonlySet<string> = new Set(['map', 'geo', 'split_clients', 'types']);
 
 /** Maximum nesting of blocks and includes. */
 const MAX_DEPTH = 50;
@@ -211,7 +158,7 @@ function readBlock(
     if (opens) {
       if (++position.depth > MAX_DEPTH) throw new ConfigError(`too many nested blocks in ${place}`);
       directives.push({ name, args, place, block: readBlock(tokens, position, name, path, files) });
-    } else if (name === 'include' && !DATA_BLOCKS.has(context)) {
+    } else if (name === 'include' && args.length > 0) {
       const wanted = args[0]!.startsWith('/') ? args[0]! : `${files.directory}/${args[0]}`;
       const found = /[*?[]/.test(wanted) ? files.match(wanted) : [wanted];
       for (const file of found) directives.push(...included(file, context, files, place));
@@ -233,14 +180,6 @@ export function allDirectives(directives: readonly Directive[]): Directive[] {
   return directives.flatMap((each) => [each, ...(DATA_BLOCKS.has(each.name) ? [] : allDirectives(each.block ?? []))]);
 }
 
-/** Directives that would change an answer, but are not simulated. */
-const WITHOUT_EFFECT =
-  /^(auth_basic|auth_request|client_max_body_size|expires|geo|hash|if|internal|ip_hash|js_content|limit_(conn|except|rate|req)|map|mirror|proxy_cache|(fastcgi|grpc|scgi|uwsgi)_pass|rewrite|split_clients|ssl_verify_client|stream)$/;
-
-export function unsimulatedDirectives(directives: readonly Directive[]): Directive[] {
-  return allDirectives(directives).filter(({ name, args }) => WITHOUT_EFFECT.test(name) && args[0] !== 'off');
-}
-
 const UNIT_MS: Readonly<Record<string, number>> = {
   ms: 1,
   s: 1_000,
@@ -248,20 +187,30 @@ const UNIT_MS: Readonly<Record<string, number>> = {
   h: 3_600_000,
   d: 86_400_000,
   w: 604_800_000,
+  M: 2_592_000_000,
+  y: 31_536_000_000,
 };
 
 /** `3s`, `1m30s`, or a number of seconds. @returns undefined for anything else */
 export function durationMs(text: string): number | undefined {
-  const parts = [...text.matchAll(/(\d{1,9})(ms|[smhdw])? ?/g)];
+  const parts = [...text.matchAll(/(\d{1,9})(ms|[smhdwMy])? ?/g)];
   if (parts.length === 0 || parts.map(([part]) => part).join('') !== text) return undefined;
   return parts.reduce((sum, [, amount, unit = 's']) => sum + Number(amount) * (UNIT_MS[unit] ?? 0), 0);
 }
+
+/** `512`, `8k` or `10m`. @returns undefined for anything else */
+export function bytesIn(text: string): number | undefined {
+  const [, amount, unit = ''] = /^(\d{1,15})([kmg])?$/i.exec(text) ?? [];
+  return amount === undefined ? undefined : Number(amount) * (UNIT_BYTES[unit.toLowerCase()] ?? 1);
+}
+
+const UNIT_BYTES: Readonly<Record<string, number>> = { k: 1_024, m: 1_048_576, g: 1_073_741_824 };
 
 function check(name: string, args: readonly string[], context: string, opens: boolean, place: string): void {
   const parents = Object.hasOwn(BLOCKS, name) ? BLOCKS[name] : undefined;
   // Within an upstream, `server` is a directive, not a block.
   const isBlock = parents !== undefined && !(name === 'server' && context === 'upstream');
-  if (!isBlock && !SIMPLE.has(name)) throw new ConfigError(`unknown directive "${name}" in ${place}`);
+  if (!isBlock && !isSimpleDirective(name)) throw new ConfigError(`unknown directive "${name}" in ${place}`);
   if (isBlock && !parents.split(' ').includes(context))
     throw new ConfigError(`"${name}" directive is not allowed here in ${place}`);
   if (!isBlock && context === 'main' && /^(listen|server_name|root|return|index|proxy_pass)$/.test(name))
@@ -272,8 +221,6 @@ function check(name: string, args: readonly string[], context: string, opens: bo
   const hasTooMany = args.length > 1 && /^(root|alias|proxy_pass|include|pid)$/.test(name);
   if ((needsOne.test(name) && args.length === 0) || hasTooMany)
     throw new ConfigError(`invalid number of arguments in "${name}" directive in ${place}`);
-  if (/^proxy_(connect|read)_timeout$/.test(name) && durationMs(args[0] ?? '') === undefined)
-    throw new ConfigError(`"${name}" directive invalid value in ${place}`);
   if (name === 'listen' && !/^(unix:.+|(\[.*\]:|[\w.*-]+:)?\d+|[\d.]+|\[.*\]|localhost)$/.test(args[0]!))
     throw new ConfigError(`host not found in "${args[0]}" of the "listen" directive in ${place}`);
 }

@@ -52,6 +52,11 @@ types {
     application/json                                 json;
     application/pdf                                  pdf;
     application/zip                                  zip;
+    application/wasm                                 wasm;
+    image/webp                                       webp;
+    font/woff                                        woff;
+    font/woff2                                       woff2;
+    video/mp4                                        mp4;
 }
 `,
   '/etc/nginx/fastcgi_params': `

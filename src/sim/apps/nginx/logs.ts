@@ -1,13 +1,18 @@
 /** Writes nginx's access and error logs. In the images they are links to the container's output, unless a volume hides these links. */
 
 import type { Io } from '../../kernel/io.ts';
-import { memoizeLast } from '../../lib/memoize-last.ts';
+import { byteLength } from '../../lib/bytes.ts';
+import { LimitError } from '../../lib/limit.ts';
+import type { AppResponse } from '../../lib/network/http.ts';
 import { isWithin, parentOf } from '../../lib/paths.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { containerHost } from '../../linux/container/container-host.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import type { Directive } from './config.ts';
 import { type NginxMemory, runOf } from './memory.ts';
+import { inherited, named, parameter } from './scopes.ts';
+import { noteHeaders, VARIABLE, variable } from './variables.ts';
+import type { Visit, Worker } from './visit.ts';
 
 const DIRECTORY = '/var/log/nginx';
 export const DEFAULT_ERROR_LOG = `${DIRECTORY}/error.log`;
@@ -79,13 +84,50 @@ function write(me: NginxMemory, io: Io, given: string, line: string): void {
   else if (destination !== 'nowhere') containerHost(io).appendFile(destination, `${line}\n`);
 }
 
+const COMBINED =
+  '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent "$http_referer" "$http_user_agent"';
+
 export function logAccess(
   me: NginxMemory,
   io: Io,
-  line: string,
-  paths: readonly string[] = [DEFAULT_ACCESS_LOG],
+  worker: Worker,
+  visit: Visit,
+  { status, headers, body }: AppResponse,
 ): void {
-  if (!paths.includes('off')) for (const path of paths) write(me, io, path, line);
+  const sent = visit.method === 'HEAD' || typeof body !== 'string' ? 0 : byteLength(body);
+  visit.variables.set('status', String(status)).set('body_bytes_sent', String(sent));
+  noteHeaders(visit, 'sent_http', headers);
+  const logs = inherited(visit.scopes, 'access_log');
+  if (logs.length === 0) write(me, io, DEFAULT_ACCESS_LOG, lineOf(worker, visit, [COMBINED]));
+  if (logs.some(({ args }) => args[0] === 'off')) return;
+  for (const log of logs) {
+    const [path = '', name] = log.args;
+    const condition = lineOf(worker, visit, ['escape=none', parameter(log, 'if') ?? '1']);
+    const format = named(visit.scopes[0] ?? [], 'log_format')
+      .find(({ args }) => args[0] === name)
+      ?.args.slice(1);
+    if (condition !== '' && condition !== '0') write(me, io, path, lineOf(worker, visit, format ?? [COMBINED]));
+  }
+}
+
+/** A variable that is not simulated has no value in a log. @param format  the arguments of `log_format` after its name */
+function lineOf(worker: Worker, visit: Visit, format: readonly string[]): string {
+  const escaping = /^escape=(\w+)$/.exec(format[0] ?? '')?.[1];
+  return format
+    .slice(escaping === undefined ? 0 : 1)
+    .join('')
+    .replace(VARIABLE, (_, braced?: string, plain = '') => {
+      let value = '';
+      try {
+        value = variable(worker, visit, braced ?? plain);
+      } catch (error) {
+        if (!(error instanceof LimitError)) throw error;
+      }
+      if (escaping === 'json') return JSON.stringify(value).slice(1, -1);
+      return escaping === 'none'
+        ? value
+        : value.replaceAll('\\', '\\x5C').replaceAll('"', '\\x22').replaceAll('\n', '\\x0A') || '-';
+    });
 }
 
 export function logError(me: NginxMemory, io: Io, text: string, path = me.errorLog): void {
@@ -96,11 +138,4 @@ export function notice(me: NginxMemory, io: Io, text: string): void {
   logError(me, io, `[notice] 1#1: ${text}`);
 }
 
-/** Like nginx, it formats the time once a second. */
-function clock(format: string): (io: Io) => string {
-  const last = memoizeLast<string>();
-  return (io) => last([Math.floor(io.wallMs() / 1_000)], () => formatDate(io.wallMs(), format));
-}
-
-export const errorLogTime = clock('%Y/%m/%d %T');
-export const accessLogTime = clock('%d/%b/%Y:%T %z');
+export const errorLogTime = (io: Io) => formatDate(io.wallMs(), '%Y/%m/%d %T');

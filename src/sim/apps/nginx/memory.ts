@@ -2,10 +2,11 @@
 
 import type { Io } from '../../kernel/io.ts';
 import type { ContainerProcessConfig } from '../../linux/container/container-process.ts';
-import type { NginxServer } from './serve.ts';
+import type { NginxServer } from './servers.ts';
 
 export interface NginxMemory {
   readonly args: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
   /** Directory of its configuration. */
   readonly home: string;
   readonly version: string;
@@ -13,6 +14,12 @@ export interface NginxMemory {
   readonly config: ContainerProcessConfig | undefined;
   servers: readonly NginxServer[];
   connections: number;
+  /** Requests that wait for another server. */
+  openRequests: number;
+  /** Name of an `upstream` → how many requests it has got. */
+  readonly turns: Map<string, number>;
+  /** Zone and key of `limit_req` → the requests beyond its rate. */
+  readonly buckets: Map<string, { readonly excess: number; readonly atMs: number }>;
   /** Runs in the background, so the container exits unless it runs another program. */
   isDaemon: boolean;
   /** Number of worker processes. */
@@ -21,7 +28,7 @@ export interface NginxMemory {
   lacksWorkers?: true;
   /** Mount points of volumes. */
   mounts: readonly string[];
-  /** Hosts in the configuration whose DNS lookup is pending. */
+  /** Hosts in the configuration whose DNS lookup is pending, with how an error names them. */
   readonly lookups: Map<string, { readonly place: string }>;
   /** The addresses of the hosts of the configuration that is being loaded. */
   resolved: Map<string, readonly string[]>;

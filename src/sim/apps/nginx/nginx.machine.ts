@@ -6,22 +6,26 @@ import type { Io, ProcessPart, ServerTls } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import { writePipe } from '../../kernel/pipe.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
-import { checkKeyPair, newKeyId } from '../../lib/certificates/certificate.ts';
+import { checkKeyPair } from '../../lib/certificates/certificate.ts';
 import { addressRecords, type DnsAnswer } from '../../lib/network/dns.ts';
 import type { AppResponse } from '../../lib/network/http.ts';
-import { matchesGlob } from '../../lib/regex/glob.ts';
-import { withinPatternLimits } from '../../lib/regex/limit.ts';
 import { mayListen } from '../../linux/container/confinement.ts';
 import { containerConfigOf } from '../../linux/container/container-process.ts';
 import { bitnamiLine, welcome } from '../bitnami/bitnami.ts';
-import { containerFiles, workerFiles, workerProblem } from '../shared/container-files.ts';
+import { workerProblem } from '../shared/container-files.ts';
+import { clientPort } from '../shared/go-http.ts';
 import { isHttpRequest, refuseOtherProtocol } from '../shared/server.ts';
-import { allDirectives, type Directive, readNginxConfig, unsimulatedDirectives } from './config.ts';
-import { accessLogTime, DEFAULT_ERROR_LOG, errorLogTime, failedCall, logError, notice, openLogs } from './logs.ts';
+import { configProblem } from './check.ts';
+import { allDirectives, type ConfigResult, type Directive, readNginxConfig } from './config.ts';
+import { isLacking } from './directives.ts';
+import { renderTemplates, restoreConfiguration } from './entrypoint.ts';
+import { DEFAULT_ERROR_LOG, errorLogTime, failedCall, logError, notice, openLogs } from './logs.ts';
 import { BITNAMI_HOME, type NginxMemory, runOf, WORKER } from './memory.ts';
-import { onProxied, onResolved, type ProxiedRequest, pass, reply, type WaitingRequest } from './proxy.ts';
+import { carryOut, onProxied, onResolved, type ProxiedRequest, type WaitingRequest } from './proxy.ts';
 import { createDirectories, pidPath, removePid, testPid, writePid } from './runtime-files.ts';
-import { answerNginx, type NginxAnswer, nginxError, type SiteFiles, serversOf, upstreamHosts } from './serve.ts';
+import { answerNginx, newVisit } from './serve.ts';
+import { defaultServer, isLocal, serversOf, upstreamHosts } from './servers.ts';
+import { filesOf, workerOf } from './worker.ts';
 
 /** A DNS query for a host of the configuration. */
 interface Lookup {
@@ -60,12 +64,16 @@ export const nginxProgram: Program = {
   parts: partsOf,
   init: ({ args, env, host, config }: ProcessStart): NginxMemory => ({
     args,
+    env,
     version: env['NGINX_VERSION'] ?? env['APP_VERSION'] ?? '1.29.4',
     hostname: env['HOSTNAME'] ?? host,
     home: env['BITNAMI_APP_NAME'] === undefined ? '/etc/nginx' : BITNAMI_HOME,
     config: containerConfigOf(config),
     servers: [],
     connections: 0,
+    openRequests: 0,
+    turns: new Map(),
+    buckets: new Map(),
     isDaemon: false,
     workers: 0,
     mounts: [],
@@ -100,29 +108,41 @@ function begin(me: NginxMemory, io: Io): void {
   const table = io.readFile('/proc/mounts') ?? '';
   me.mounts = Array.from(table.matchAll(/^\S+ (\S+)/gm), ([, path = '']) => path).filter((path) => path !== '/');
   const { args, version } = me;
-  const at = args.indexOf('-s');
+  const name = signalName(me);
   const unknown = args.map((arg) => /^-([^?hvVtTqspcgie])/.exec(arg)?.[1]).find((letter) => letter !== undefined);
   if (unknown !== undefined) end(me, io, 1, `nginx: invalid option: "${unknown}"`);
   else if (args.includes('-v') || args.includes('-V')) end(me, io, 0, `nginx version: nginx/${version}`);
-  else if (args.includes('-t') || args.includes('-T')) test(me, io);
-  else if (at >= 0) signal(me, io, args[at + 1] ?? '');
+  else if (name !== undefined && !SIGNALS.has(name)) end(me, io, 1, `nginx: invalid option: "-s ${name}"`);
+  else if (isTest(me) || name !== undefined) load(me, io);
   else start(me, io);
 }
 
-function test(me: NginxMemory, io: Io): void {
+function readConfig(me: NginxMemory, io: Io): ConfigResult {
+  const result = readNginxConfig(configPath(me), filesOf(me, io));
+  const error = result.ok ? configProblem(result.directives) : undefined;
+  return error === undefined ? result : { ok: false, error };
+}
+
+const isTest = ({ args }: NginxMemory) => args.includes('-t') || args.includes('-T');
+
+/** `nginx -t` and `nginx -s` load the whole configuration too, so they fail for the same hosts as a start. */
+function load(me: NginxMemory, io: Io): void {
+  const result = readConfig(me, io);
+  if (result.ok) lookUpHosts(me, io, result.directives);
+  else emergency(me, io, result.error);
+}
+
+function test(me: NginxMemory, io: Io, directives: readonly Directive[]): void {
   const path = configPath(me);
-  const result = readNginxConfig(path, filesOf(me, io));
-  if (result.ok) print(me, io, 'stderr', `nginx: the configuration file ${path} syntax is ok`);
-  const problem = result.ok
-    ? (testPid(me, io, result.directives) ?? openFiles(me, io, result.directives))
-    : result.error;
-  if (!result.ok || problem !== undefined) {
-    end(me, io, 1, `nginx: [emerg] ${problem}\nnginx: configuration file ${path} test failed`);
+  print(me, io, 'stderr', `nginx: the configuration file ${path} syntax is ok`);
+  const problem = testPid(me, io, directives) ?? openFiles(me, io, directives);
+  if (problem !== undefined) {
+    emergency(me, io, problem);
     return;
   }
   print(me, io, 'stderr', `nginx: configuration file ${path} test is successful`);
   if (me.args.includes('-T')) {
-    const included = allDirectives(result.directives).map(({ place }) => place.replace(/:\d+$/, ''));
+    const included = allDirectives(directives).map(({ place }) => place.replace(/:\d+$/, ''));
     for (const file of new Set([path, ...included]))
       print(me, io, 'stdout', `# configuration file ${file}:\n${filesOf(me, io).read(file)}`);
   }
@@ -131,19 +151,11 @@ function test(me: NginxMemory, io: Io): void {
 
 const SIGNALS = new Map(Object.entries({ reload: 1, quit: 3, reopen: 10, stop: 15 }));
 
+const signalName = ({ args }: NginxMemory) => (args.includes('-s') ? (args[args.indexOf('-s') + 1] ?? '') : undefined);
+
 /** `nginx -s reload`: signals the process that the pid file names. */
-function signal(me: NginxMemory, io: Io, name: string): void {
-  const number = SIGNALS.get(name);
-  if (number === undefined) {
-    end(me, io, 1, `nginx: invalid option: "-s ${name}"`);
-    return;
-  }
-  const result = readNginxConfig(configPath(me), filesOf(me, io));
-  if (!result.ok) {
-    end(me, io, 1, `nginx: [emerg] ${result.error}`);
-    return;
-  }
-  const main = findServer(me, io, pidPath(me, result.directives), number);
+function signal(me: NginxMemory, io: Io, name: string, directives: readonly Directive[]): void {
+  const main = findServer(me, io, pidPath(me, directives), SIGNALS.get(name) ?? 0);
   if (typeof main === 'string') {
     end(me, io, 1, `nginx: ${main}`);
     return;
@@ -170,22 +182,14 @@ function findServer(me: NginxMemory, io: Io, pidFile: string, signalNumber: numb
   return `[alert] ${failedCall(`kill(${pid}, ${signalNumber})`, 'No such process')}`;
 }
 
-/** Bitnami's entrypoint restores the default configuration if a volume hides it. */
-function restoreConfiguration(me: NginxMemory, io: Io): void {
-  const files = containerFiles({ me: { config: me.config, env: {} }, io });
-  const defaults = `${me.home}.default`;
-  if (files.read(`${me.home}/nginx.conf`) !== undefined) return;
-  for (const name of files.names(defaults)) files.write(`${me.home}/${name}`, files.read(`${defaults}/${name}`) ?? '');
-}
-
 function start(me: NginxMemory, io: Io): void {
   if (me.home === BITNAMI_HOME) {
     const log = (text: string) => io.log(bitnamiLine('nginx', io.wallMs(), text));
     for (const text of [...welcome('nginx', 'NGINX'), '** NGINX setup finished! **', '', '** Starting NGINX **'])
       log(text);
     restoreConfiguration(me, io);
-  }
-  const result = readNginxConfig(configPath(me), filesOf(me, io));
+  } else if (me.config?.isInit === true) renderTemplates(me, io);
+  const result = readConfig(me, io);
   if (!result.ok) {
     emergency(me, io, result.error);
     return;
@@ -203,7 +207,7 @@ function start(me: NginxMemory, io: Io): void {
       return;
     }
     const tls = tlsOf(me, io, port);
-    if (typeof tls === 'string' || !io.listen(port, { tls })) {
+    if (typeof tls === 'string' || !io.listen(port, { tls, ip: ipOf(me, port) })) {
       const taken = `bind() to 0.0.0.0:${port} failed (98: Address already in use)`;
       emergency(me, io, typeof tls === 'string' ? tls : taken);
       return;
@@ -225,8 +229,8 @@ function openFiles(me: NginxMemory, io: Io, directives: readonly Directive[]): s
 }
 
 function reportUnsimulated(io: Io, directives: readonly Directive[]): void {
-  for (const { name, place } of unsimulatedDirectives(directives))
-    io.log(`not simulated: "${name}" in ${place} is accepted without any effect`);
+  for (const { name, place } of allDirectives(directives).filter(isLacking))
+    io.log(`not simulated: "${name}" in ${place}`);
 }
 
 /** nginx resolves the hosts of `proxy_pass` when it loads its configuration, and keeps their addresses until it loads it again. */
@@ -246,7 +250,7 @@ function lookedUp(me: NginxMemory, io: Io, { tag, ok, body }: ReplyEvent<Lookup,
   const lookup = me.lookups.get(host);
   if (lookup === undefined) return;
   const addresses = addressRecords(body).map(({ data }) => data);
-  const problem = `host not found in upstream "${host}" in ${lookup.place}`;
+  const problem = `host not found in upstream ${lookup.place}`;
   if (addresses.length > 0) {
     me.resolved.set(host, addresses);
     me.lookups.delete(host);
@@ -262,8 +266,15 @@ function lookedUp(me: NginxMemory, io: Io, { tag, ok, body }: ReplyEvent<Lookup,
 
 function configured(me: NginxMemory, io: Io): void {
   me.addresses = new Map(me.resolved);
+  const name = signalName(me);
   if (me.isReloading) reconfigure(me, io);
-  else ready(me, io);
+  else if (!isTest(me) && name === undefined) ready(me, io);
+  else {
+    const result = readConfig(me, io);
+    if (!result.ok) emergency(me, io, result.error);
+    else if (name === undefined) test(me, io, result.directives);
+    else signal(me, io, name, result.directives);
+  }
 }
 
 function ready(me: NginxMemory, io: Io): void {
@@ -283,14 +294,14 @@ function ready(me: NginxMemory, io: Io): void {
 
 function reload(me: NginxMemory, io: Io): void {
   notice(me, io, 'signal 1 (SIGHUP) received, reconfiguring');
-  const result = readNginxConfig(configPath(me), filesOf(me, io));
+  const result = readConfig(me, io);
   me.isReloading = true;
   if (result.ok) lookUpHosts(me, io, result.directives);
   else logError(me, io, `[emerg] 1#1: ${result.error}`);
 }
 
 function reconfigure(me: NginxMemory, io: Io): void {
-  const result = readNginxConfig(configPath(me), filesOf(me, io));
+  const result = readConfig(me, io);
   const problem = result.ok
     ? ((me.pidFile && writePid(me, io, result.directives)) ?? openFiles(me, io, result.directives))
     : result.error;
@@ -307,16 +318,32 @@ function reconfigure(me: NginxMemory, io: Io): void {
   for (const port of before) if (!now.includes(port)) io.unlisten(port);
   for (const port of now) {
     const tls = tlsOf(me, io, port);
-    if (!before.includes(port) && typeof tls !== 'string') io.listen(port, { tls });
+    if (!before.includes(port) && typeof tls !== 'string') io.listen(port, { tls, ip: ipOf(me, port) });
   }
   notice(me, io, 'reconfiguring');
   notice(me, io, 'start worker processes');
 }
 
-/** Certificate and key of a port, or an error message for invalid files. */
+const ipOf = ({ servers }: NginxMemory, port: number) =>
+  servers.every((server) => !server.ports.includes(port) || isLocal(server, port)) ? '127.0.0.1' : undefined;
+
+/** The certificate of a port's default server and those for the names of the others, or an error message for invalid files. */
 function tlsOf(me: NginxMemory, io: Io, port: number): ServerTls | string | undefined {
-  const files = me.servers.find(({ securePorts }) => securePorts.includes(port))?.tls;
-  if (files === undefined) return undefined;
+  const secure = me.servers.filter(({ securePorts }) => securePorts.includes(port));
+  const usual = defaultServer(secure, port)?.tls;
+  if (usual === undefined) return undefined;
+  const own = keyPairOf(me, io, usual);
+  if (typeof own === 'string') return own;
+  const byName: Record<string, typeof own> = {};
+  for (const { tls, names } of secure) {
+    const pair = tls === undefined ? own : keyPairOf(me, io, tls);
+    if (typeof pair === 'string') return pair;
+    for (const name of names) byName[name] ??= pair;
+  }
+  return { ...own, clientAuth: 'none', acceptsPlain: true, ...(secure.length > 1 && { byName }) };
+}
+
+function keyPairOf(me: NginxMemory, io: Io, files: { readonly certificate: string; readonly key: string }) {
   const [certificate, key] = [io.readFile(files.certificate), io.readFile(files.key)];
   const missing = certificate === undefined ? files.certificate : files.key;
   if (certificate === undefined || key === undefined)
@@ -327,7 +354,7 @@ function tlsOf(me: NginxMemory, io: Io, port: number): ServerTls | string | unde
     return `cannot load certificate${forbidden === files.key ? ' key' : ''} "${forbidden}": BIO_new_file() failed (SSL: error:8000000D:system library::Permission denied:calling fopen(${forbidden}, r) error:10080002:BIO routines::system lib)`;
   const problem = checkKeyPair(certificate, key);
   return problem === undefined
-    ? { certificate, key, clientAuth: 'none', acceptsPlain: true }
+    ? { certificate, key }
     : `SSL_CTX_use_PrivateKey("${files.key}") failed (SSL: error:05800074:x509 certificate routines::key values mismatch)`;
 }
 
@@ -340,23 +367,10 @@ function portsOf({ servers }: NginxMemory): number[] {
   return [...new Set(servers.flatMap(({ ports }) => ports))];
 }
 
-function filesOf(me: NginxMemory, io: Io, files = containerFiles(runOf(me, io))): SiteFiles {
-  return {
-    read: (path) => files.read(path),
-    isForbidden: (path) => files.isForbidden(path),
-    isDirectory: (path) => files.stat(path)?.kind === 'directory',
-    match: (pattern) => {
-      const directory = pattern.slice(0, pattern.lastIndexOf('/'));
-      const names = files.names(directory).filter((name) => matchesGlob(pattern.slice(directory.length + 1), name));
-      return names.map((name) => `${directory}/${name}`);
-    },
-  };
-}
-
 function serve({ context: { me, io }, event }: Args<'REQUEST'>): void {
   const { call, body: request, port, fromIp } = event;
   if (!isHttpRequest(request)) {
-    const { body } = nginxError(me.version, 400);
+    const { body } = nginxPage(400, `nginx/${me.version}`);
     const headers = `Server: nginx/${me.version}\r\nContent-Type: text/html\r\nContent-Length: ${body.length}\r\nConnection: close`;
     refuseOtherProtocol(io, call, request, `${headers}\r\n\r\n${body}`);
     return;
@@ -367,28 +381,11 @@ function serve({ context: { me, io }, event }: Args<'REQUEST'>): void {
     io.reply(call, nginxPage(400, `nginx/${me.version}`, 'The plain HTTP request was sent to HTTPS port'));
     return;
   }
-  const from = {
-    port,
-    ip: fromIp,
-    turn: me.connections,
-    serverIp: io.ip,
-    time: accessLogTime(io),
-    newId: () => newKeyId(() => io.random()) + newKeyId(() => io.random()),
-  };
-  const answer = withinPatternLimits<NginxAnswer>(
-    () => answerNginx(me, request, from, filesOf(me, io, workerFiles(runOf(me, io), WORKER))),
-    (problem) => ({ kind: 'answers', response: { status: 501, body: `${problem}\n` }, problem, server: '', logs: {} }),
-  );
-  const client = { call, request, fromIp, logs: answer.logs };
-  if (answer.kind === 'passes') {
-    pass(me, io, client, answer);
-    return;
-  }
-  if (answer.problem !== undefined) {
-    const about = `client: ${fromIp}, server: ${answer.server}, request: "${request.method} ${request.path} HTTP/1.1", host: "${request.headers?.['Host'] ?? ''}"`;
-    logError(me, io, `[error] 29#29: *${me.connections} ${answer.problem}, ${about}`, answer.logs.error);
-  }
-  reply(me, io, client, answer.response);
+  const worker = workerOf(me, io);
+  const visit = newVisit(worker, request, fromIp, port);
+  if (visit === undefined) return;
+  visit.variables.set('remote_port', String(clientPort(call)));
+  carryOut(me, io, { call, request, fromIp, visit }, answerNginx(worker, visit));
 }
 
 function onReply({ context: { me, io }, event }: Args<'REPLY'>): void {
@@ -398,8 +395,9 @@ function onReply({ context: { me, io }, event }: Args<'REPLY'>): void {
 }
 
 function emergency(me: NginxMemory, io: Io, text: string): void {
-  logError(me, io, `[emerg] 1#1: ${text}`);
-  end(me, io, 1, `nginx: [emerg] ${text}`);
+  if (!isTest(me) && signalName(me) === undefined) logError(me, io, `[emerg] 1#1: ${text}`);
+  const verdict = isTest(me) ? `\nnginx: configuration file ${configPath(me)} test failed` : '';
+  end(me, io, 1, `nginx: [emerg] ${text}${verdict}`);
 }
 
 /** nginx prints all messages to stderr. */

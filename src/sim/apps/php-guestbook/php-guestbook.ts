@@ -1,7 +1,7 @@
 /** The guestbook of Kubernetes' tutorial: a PHP page that writes to one redis and reads from another. @source kubernetes/examples web/guestbook */
 import type { CallId } from '../../kernel/io.ts';
 import { apacheLog, logAccess } from '../httpd/httpd.ts';
-import type { RedisReply } from '../redis/commands.ts';
+import type { RedisReply } from '../redis/store.ts';
 import { problemWith } from '../shared/backend-requests.ts';
 import { type HandlerResponse, httpCallOf, responseOf } from '../shared/go-http.ts';
 import { end, httpRequestOf, type Server, type ServerRun } from '../shared/server.ts';

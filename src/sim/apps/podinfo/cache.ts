@@ -1,6 +1,6 @@
 /** podinfo's `/cache/KEY`, which keeps values in Redis. @source github.com/stefanprodan/podinfo pkg/api/http/cache.go */
 import type { CallId, Io } from '../../kernel/io.ts';
-import type { RedisReply } from '../redis/commands.ts';
+import type { RedisReply } from '../redis/store.ts';
 import type { HandlerResponse, HttpCall } from '../shared/go-http.ts';
 
 /** The request to Redis that an HTTP request waits for. */
@@ -30,13 +30,29 @@ const WRONG_PASSWORD = 'WRONGPASS invalid username-password pair or user is disa
 export function askCache(io: Io, server: string, { request, call }: HttpCall, key: string): CacheOutcome | undefined {
   if (server === '') return { response: errorResponse('cache server is offline', 400) };
   const command = request.method === 'GET' ? 'GET' : request.method === 'DELETE' ? 'DEL' : 'SET';
-  const [, password = '', address = ''] = /^\w+:\/\/(?:[^:/]*(?::([^/]*))?@)?([^/@]*)/.exec(server) ?? [];
+  const { password, address } = serverOf(server);
   const tag: CacheCall = { call, command, key, hasPassword: password !== '' };
   if (address === '') return failure(tag, 'dial tcp: missing address');
   if (!/:\d+$/.test(address)) return failure(tag, `dial tcp: address ${address}: missing port in address`);
   const redis = command === 'SET' ? [command, key, request.body ?? ''] : [command, key];
-  io.request(address, { redis, password: unescaped(password) }, { tag, timeoutMs: CONNECT_TIMEOUT_MS });
+  io.request(address, { redis, password }, { tag, timeoutMs: CONNECT_TIMEOUT_MS });
   return undefined;
+}
+
+/** podinfo keeps its version under its host name, for a minute. Nobody waits for the reply. */
+export function announce(io: Io, server: string, version: string): void {
+  const { password, address } = serverOf(server);
+  if (/:\d+$/.test(address))
+    io.request(
+      address,
+      { redis: ['SET', io.hostname, version, 'EX', '60'], password },
+      { tag: { isAnnouncement: true } },
+    );
+}
+
+function serverOf(url: string): { readonly password: string; readonly address: string } {
+  const [, password = '', address = ''] = /^\w+:\/\/(?:[^:/]*(?::([^/]*))?@)?([^/@]*)/.exec(url) ?? [];
+  return { password: unescaped(password), address };
 }
 
 function unescaped(text: string): string {

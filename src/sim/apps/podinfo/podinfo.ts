@@ -9,19 +9,19 @@ import { SECOND } from '../../lib/units.ts';
 import { loadTypedYaml } from '../../lib/yaml/load.ts';
 import { YAML_ANY } from '../../lib/yaml/typed.ts';
 import { takeMemory } from '../../linux/container/container-process.ts';
-import type { RedisReply } from '../redis/commands.ts';
+import type { RedisReply } from '../redis/store.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import {
   type HandlerResponse,
   type HttpCall,
-  headerOf,
   headersOf,
   httpCallOf,
   httpError,
   responseOf,
 } from '../shared/go-http.ts';
+import { headerOf } from '../shared/http-text.ts';
 import { end, httpRequestOf, type IncomingRequest, replyAfter, type Server, type ServerRun } from '../shared/server.ts';
-import { askCache, type CacheCall, type CacheOutcome, cacheOutcome } from './cache.ts';
+import { announce, askCache, type CacheCall, type CacheOutcome, cacheOutcome } from './cache.ts';
 
 const text = (value = '') => ({ type: 'string', default: value }) as const;
 const int = (value: number) => ({ type: 'int', default: String(value) }) as const;
@@ -82,12 +82,17 @@ interface Echo {
   open: number;
 }
 
-export const podinfo: Server<Podinfo, BackendCall | CacheCall, AppResponse | RedisReply> = {
+export const podinfo: Server<
+  Podinfo,
+  BackendCall | CacheCall | { readonly isAnnouncement: true },
+  AppResponse | RedisReply
+> = {
   holdsData: true,
   init: () => ({ settings: {}, isHealthy: false, isReady: false, failsOnPurpose: false, answers: {} }),
   start,
   onRequest,
   onReply(run, { tag, ok, body, error }) {
+    if ('isAnnouncement' in tag) return;
     if ('key' in tag) cacheAnswered(run, tag, ok ? ('k' in body ? body : 'redigo: unexpected response line') : error);
     else backendAnswered(run, tag, ok ? ('k' in body ? 'malformed HTTP response' : body) : error);
   },
@@ -100,6 +105,7 @@ export const podinfo: Server<Podinfo, BackendCall | CacheCall, AppResponse | Red
   },
   onTimer(run, name) {
     if (name === 'stop') run.io.exit(0);
+    else if (name === 'announce') keepAnnouncing(run);
     else takeMemory(run.io, run.me.config, Number(run.state.settings['stress-memory']) * 1_000_000);
   },
 };
@@ -151,6 +157,7 @@ function start(run: ServerRun<Podinfo>): void {
   if (cpus > 0) log(run, 'info', 'podinfo/main.go:252', 'starting CPU stress', { cores: cpus });
   io.spin(cpus);
   if (Number(settings['stress-memory']) > 0) io.setTimer('grow', SECOND, { type: 'TIMER', name: 'grow' });
+  if (settings['cache-server']) keepAnnouncing(run);
   const { port = '' } = settings;
   log(run, 'info', 'podinfo/main.go:153', 'Starting podinfo', { version, revision: 'unknown', port });
   log(run, 'info', 'http/server.go:224', 'Starting HTTP Server.', { addr: `${settings['host']}:${port}` });
@@ -368,6 +375,11 @@ function backendAnswered(
 function cache(run: ServerRun<Podinfo>, httpCall: HttpCall, key: string): HandlerResponse | undefined {
   const outcome = askCache(run.io, run.state.settings['cache-server'] ?? '', httpCall, key);
   return outcome && logged(run, outcome);
+}
+
+function keepAnnouncing(run: ServerRun<Podinfo>): void {
+  announce(run.io, run.state.settings['cache-server'] ?? '', podinfoVersion(run));
+  run.io.setTimer('announce', 30 * SECOND, { type: 'TIMER', name: 'announce' });
 }
 
 function cacheAnswered(run: ServerRun<Podinfo>, tag: CacheCall, reply: RedisReply | string): void {

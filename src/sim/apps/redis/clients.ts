@@ -13,7 +13,8 @@ import {
   holdForPool,
   idsFrom,
 } from '../shared/databases/held-connections.ts';
-import type { RedisReply, RedisStore } from './commands.ts';
+import type { Connection } from './connection.ts';
+import type { RedisReply, RedisStore } from './store.ts';
 
 export interface RedisClients {
   readonly holders: Holders;
@@ -33,30 +34,45 @@ export function freeConnections({ settings, replication }: RedisStore, { holders
   return Number(settings.get('maxclients')) - heldCount(holders) - replication.followers.size;
 }
 
-function holderOf(clients: RedisClients, io: Io, from: string, count: number, statement: string): Holder {
-  const ids = idsFrom(clients.nextId, count);
-  clients.nextId += count;
-  return { ids, user: 'default', from, database: '0', sinceMs: io.wallMs(), statement };
+/** A client, and its address. */
+export interface Caller extends Connection {
+  readonly from: string;
 }
 
-export function openPool(clients: RedisClients, io: Io, call: CallId, from: string, count: number): void {
-  holdForPool(io, clients.holders, call, holderOf(clients, io, from, count, ''));
+function holderOf(
+  clients: RedisClients,
+  io: Io,
+  { from, user = 'default', database = 0 }: Caller,
+  count: number,
+  statement: string,
+): Holder {
+  const ids = idsFrom(clients.nextId, count);
+  clients.nextId += count;
+  return { ids, user, from, database: String(database), sinceMs: io.wallMs(), statement };
+}
+
+export function openPool(clients: RedisClients, io: Io, call: CallId, caller: Caller, count: number): void {
+  holdForPool(io, clients.holders, call, holderOf(clients, io, caller, count, ''));
 }
 
 export const isBlocking = ([name = '']: readonly string[]) => /^b[lr]pop$/i.test(name);
 
 /** Lets the client of `BLPOP key… seconds` wait. */
-export function block(clients: RedisClients, io: Io, call: CallId, from: string, command: readonly string[]): void {
-  clients.holders.set(call, holderOf(clients, io, from, 1, command[0]?.toLowerCase() ?? ''));
+export function block(clients: RedisClients, io: Io, call: CallId, caller: Caller, command: readonly string[]): void {
+  clients.holders.set(call, holderOf(clients, io, caller, 1, command[0]?.toLowerCase() ?? ''));
   clients.waiting.set(call, command);
   const waitUs = Math.ceil(Number(command.at(-1)) * SECOND);
   if (waitUs > 0) io.setTimer(`block ${call}`, waitUs, { type: 'UNBLOCK', waiter: call });
 }
 
 /** Runs the commands of the blocked clients again, the oldest first. */
-export function serveBlocked({ waiting }: RedisClients, io: Io, run: (command: readonly string[]) => RedisReply): void {
+export function serveBlocked(
+  { waiting, holders }: RedisClients,
+  io: Io,
+  run: (database: number, command: readonly string[]) => RedisReply,
+): void {
   for (const [call, command] of waiting) {
-    const reply = io.isOpen(call) ? run(command) : undefined;
+    const reply = io.isOpen(call) ? run(Number(holders.get(call)?.database ?? 0), command) : undefined;
     if (reply?.k === 'text') continue;
     if (reply !== undefined) io.reply(call, reply);
     waiting.delete(call);
@@ -72,14 +88,19 @@ export function clientsInfo({ settings }: RedisStore, { holders, rejected }: Red
 }
 
 /** `CLIENT LIST`, and `CLIENT KILL` with ID, ADDR or TYPE. */
-export function clientCommand(clients: RedisClients, io: Io, from: string, words: readonly string[]): RedisReply {
+export function clientCommand(
+  clients: RedisClients,
+  io: Io,
+  { from, user = 'default', database = 0 }: Caller,
+  words: readonly string[],
+): RedisReply {
   const [action = '', filter = '', value = '', ...more] = words.map((word) => word.toLowerCase());
   if (action === 'list' && filter === '') {
-    const own = { id: clients.nextId++, from, sinceMs: io.wallMs(), statement: 'client|list' };
-    const lines = [...connectionsOf(clients.holders), own].map(({ id, from, sinceMs, statement }) => {
+    const own = { id: clients.nextId++, from, user, database, sinceMs: io.wallMs(), statement: 'client|list' };
+    const lines = [...connectionsOf(clients.holders), own].map(({ id, from, user, database, sinceMs, statement }) => {
       const age = Math.floor((io.wallMs() - sinceMs) / 1_000);
       const flags = isBlocking([statement]) ? 'b' : 'N';
-      return `id=${id} addr=${from}:${clientPortOf(id)} name= age=${age} idle=${age} flags=${flags} db=0 cmd=${statement || 'ping'} user=default`;
+      return `id=${id} addr=${from}:${clientPortOf(id)} name= age=${age} idle=${age} flags=${flags} db=${database} cmd=${statement || 'ping'} user=${user}`;
     });
     return { k: 'text', text: lines.join('\n') };
   }

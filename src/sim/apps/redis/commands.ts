@@ -1,89 +1,26 @@
 /** Commands of redis. @source redis src/commands, https://redis.io/docs/latest/commands/ */
-import { pow } from '../../lib/engine/more-math.ts';
-
-export interface RedisStore {
-  readonly values: Map<string, { value: RedisValue; expiresAtMs: number }>;
-  readonly settings: Map<string, string>;
-  /** Command → new name from `rename-command`; empty: disabled. */
-  readonly renamed: Map<string, string>;
-  readonly version: string;
-  readonly replication: Replication;
-}
-
-export interface Replication {
-  /** `redis-leader:6379`; empty if it is not a replica. */
-  leader: string;
-  /** Whether its data is in sync with the leader. */
-  isUp: boolean;
-  /** The open request to its leader; 0: none. */
-  call: number;
-  /** Open requests of its replicas. */
-  readonly followers: Set<number>;
-}
-
-/** Strings, lists (arrays), sets (Set) and hashes (Map). Tagged by `k`, because saved sessions contain it. */
-export type RedisValue = string | string[] | Set<string> | Map<string, string>;
-
-/** Tagged by `k`, because saved sessions contain it. */
-export type RedisReply =
-  | { readonly k: 'status'; readonly text: string }
-  | { readonly k: 'error'; readonly text: string }
-  | { readonly k: 'number'; readonly number: number }
-  | { readonly k: 'text'; readonly text: string | undefined }
-  | { readonly k: 'list'; readonly items: readonly string[] };
-
-const OK: RedisReply = { k: 'status', text: 'OK' };
-const status = (text: string): RedisReply => ({ k: 'status', text });
-const error = (text: string): RedisReply => ({ k: 'error', text });
-const number = (count: number): RedisReply => ({ k: 'number', number: count });
-const text = (value: string | undefined): RedisReply => ({ k: 'text', text: value });
-const list = (items: Iterable<string>): RedisReply => ({ k: 'list', items: [...items] });
+import { usedBytes } from './memory-limit.ts';
+import { isKnownSetting, redisSetting, settingName, settingProblem } from './settings.ts';
+import {
+  databasesOf,
+  error,
+  keysIn,
+  list,
+  number,
+  OK,
+  type RedisReply,
+  type RedisStore,
+  type RedisValue,
+  type Replication,
+  status,
+  text,
+} from './store.ts';
+import { auth } from './users.ts';
 
 const NOT_AN_INTEGER = error('ERR value is not an integer or out of range');
 const SYNTAX = error('ERR syntax error');
 /** Thrown by the commands below; `runRedis` returns the error. */
 class WrongType extends Error {}
-
-export const REDIS_SETTINGS: Readonly<Record<string, string>> = {
-  appendonly: 'no',
-  bind: '* -::*',
-  databases: '16',
-  dir: '/data',
-  loglevel: 'notice',
-  maxclients: '10000',
-  maxmemory: '0',
-  'maxmemory-policy': 'noeviction',
-  port: '6379',
-  'protected-mode': 'no',
-  requirepass: '',
-  save: '3600 1 300 100 60 10000',
-  timeout: '0',
-};
-
-/** Value of a setting in `CONFIG GET`: `2mb` is 2097152. */
-export function redisSetting(name: string, value: string): string {
-  const match = name === 'maxmemory' ? /^(\d+)([kmg]?b?)$/i.exec(value) : null;
-  if (match === null) return value.replace(/^"(.*)"$/, '$1');
-  const unit = match[2]!.toLowerCase();
-  const base = unit.endsWith('b') && unit.length > 1 ? 1_024 : 1_000;
-  return String(Number(match[1]) * pow(base, ' kmg'.indexOf(unit[0] === 'b' ? ' ' : (unit[0] ?? ' '))));
-}
-
-/** The range of each numeric setting. @source redis src/config.c */
-const NUMBERS: Readonly<Record<string, readonly [min: number, max: number]>> = {
-  port: [0, 65_535],
-  databases: [1, 2 ** 31 - 1],
-  timeout: [0, 2 ** 31 - 1],
-  maxclients: [1, 2 ** 32 - 1],
-};
-
-export function numberProblem(name: string, values: readonly string[]): string | undefined {
-  const [min, max] = NUMBERS[name] ?? [];
-  if (min === undefined || max === undefined) return undefined;
-  const text = redisSetting(name, values.join(' '));
-  if (!/^-?\d+$/.test(text)) return "argument couldn't be parsed into an integer";
-  return Number(text) < min || Number(text) > max ? `argument must be between ${min} and ${max} inclusive` : undefined;
-}
 
 /** Real commands that are not simulated. Other names get the real error. */
 const ABSENT: ReadonlySet<string> = new Set(
@@ -100,7 +37,7 @@ zrange zrangebylex zrangebyscore zrank zrem zremrangebyrank zremrangebyscore zre
   ),
 );
 
-export function runRedis(store: RedisStore, argv: readonly string[], nowMs: number): RedisReply {
+export function runRedis(server: RedisStore, database: number, argv: readonly string[], nowMs: number): RedisReply {
   const [name = '', ...args] = argv;
   const lower = name.toLowerCase();
   const command = Object.hasOwn(COMMANDS, lower) ? COMMANDS[lower] : undefined;
@@ -111,17 +48,38 @@ export function runRedis(store: RedisStore, argv: readonly string[], nowMs: numb
   }
   const [least, most, run] = command;
   if (args.length < least || args.length > most) return error(`ERR wrong number of arguments for '${lower}' command`);
-  for (const key of args)
-    if ((store.values.get(key)?.expiresAtMs ?? Number.MAX_VALUE) <= nowMs) store.values.delete(key);
+  const values = keysIn(server, database);
+  const evicts = server.settings.get('maxmemory') !== '0';
+  for (const key of /^(keys|dbsize)$/.test(lower) ? [...values.keys()] : args) {
+    const known = values.get(key);
+    if (known !== undefined && known.expiresAtMs <= nowMs) values.delete(key);
+    // Eviction needs the keys in the order of their last use.
+    else if (known !== undefined && evicts && values.delete(key)) values.set(key, known);
+  }
   try {
-    return run(store, args, nowMs);
+    return run({ ...server, values }, args, nowMs, server);
   } catch (problem) {
     if (!(problem instanceof WrongType)) throw problem;
     return error('WRONGTYPE Operation against a key holding the wrong kind of value');
   }
 }
 
-type RedisCommand = (store: RedisStore, args: readonly string[], nowMs: number) => RedisReply;
+export type Commands = readonly (readonly string[])[];
+
+/** Runs the commands of a dump, a journal or a leader. They begin in database 0. */
+export function replay(store: RedisStore, commands: Commands, nowMs: number): void {
+  let database = 0;
+  for (const command of commands) {
+    if (command[0] === 'select') database = Number(command[1]);
+    else runRedis(store, database, command, nowMs);
+  }
+}
+
+export const inDatabase = (database: number, commands: Commands): Commands =>
+  database === 0 ? commands : [['select', String(database)], ...commands];
+
+/** @param store  has the keys of the client's database as its `values` @param server  has all databases */
+type RedisCommand = (store: RedisStore, args: readonly string[], nowMs: number, server: RedisStore) => RedisReply;
 const UNLIMITED = Number.POSITIVE_INFINITY;
 
 function put(store: RedisStore, key: string, value: RedisValue, expiresAtMs = Number.MAX_VALUE): void {
@@ -175,7 +133,10 @@ const set: RedisCommand = (store, [key = '', value = '', ...options], nowMs) => 
     if (option === 'EX' || option === 'PX') expiresAtMs = nowMs + Number(options[++i]) * (option === 'EX' ? 1_000 : 1);
     else if (option === 'NX' || option === 'XX') {
       if (isKnown === (option === 'NX')) return text(undefined);
-    } else return SYNTAX;
+    } else
+      return /^(GET|KEEPTTL|[EP]XAT|IF..)$/.test(option)
+        ? error(`ERR not simulated: the option ${option} of set`)
+        : SYNTAX;
   }
   if (Number.isNaN(expiresAtMs)) return NOT_AN_INTEGER;
   put(store, key, value, expiresAtMs);
@@ -190,22 +151,32 @@ const range: RedisCommand = (store, [key = '', from, to]) => {
 };
 
 function setSetting({ settings }: RedisStore, name: string, value: string): RedisReply {
-  const problem = numberProblem(name, [value]);
+  const problem = /^(databases|dir|dbfilename)$/.test(name)
+    ? `can't set ${name === 'databases' ? 'immutable' : 'protected'} config`
+    : settingProblem(name, [value]);
   if (problem !== undefined)
     return error(`ERR CONFIG SET failed (possibly related to argument '${name}') - ${problem}`);
   settings.set(name, redisSetting(name, value));
   return OK;
 }
 
-const config: RedisCommand = (store, [action = '', name = '', value = '']) => {
+const config: RedisCommand = (store, [action = '', given = '', value = '', ...more]) => {
+  const name = settingName(given);
+  if (more.length > 0 || (/^get$/i.test(action) && value !== ''))
+    return error('ERR not simulated: several settings in one command');
   switch (action.toLowerCase()) {
     case 'get': {
-      return list([...store.settings].filter(([key]) => matchesPattern(name.toLowerCase(), key)).flat());
+      const found = [...store.settings].filter(([key]) => key !== 'user' && matchesPattern(name, key));
+      return found.length === 0 && isKnownSetting(name)
+        ? error(`ERR not simulated: the default of ${name}`)
+        : list(found.flat());
     }
     case 'set':
-      if (!store.settings.has(name))
-        return error(`ERR Unknown option or number of arguments for CONFIG SET - '${name}'`);
-      return setSetting(store, name, value);
+      if (!store.settings.has(name) && !isKnownSetting(name))
+        return error(`ERR Unknown option or number of arguments for CONFIG SET - '${given}'`);
+      return /^(port|bind|tls-port|cluster-enabled)$/.test(name)
+        ? error(`ERR not simulated: a change of ${name}`)
+        : setSetting(store, name, value);
     case 'resetstat':
       return OK;
     case 'rewrite':
@@ -218,15 +189,20 @@ const config: RedisCommand = (store, [action = '', name = '', value = '']) => {
 
 /** @param ofClients  the sections about clients */
 export function info(store: RedisStore, ofClients: readonly string[], wanted: readonly string[]): RedisReply {
-  const { values, version, settings, replication } = store;
+  const { version, settings, replication } = store;
   const [clients = '', stats = ''] = ofClients;
+  const used = usedBytes(store);
+  const keyspace = [...databasesOf(store)].map(([database, values]) => {
+    const expiring = [...values.values()].filter(({ expiresAtMs }) => expiresAtMs < Number.MAX_VALUE).length;
+    return values.size === 0 ? '' : `db${database}:keys=${values.size},expires=${expiring},avg_ttl=0\n`;
+  });
   const sections = [
     `# Server\nredis_version:${version}\nredis_mode:standalone\nos:Linux x86_64\ntcp_port:${settings.get('port')}\n`,
     clients,
-    `# Memory\nmaxmemory:${settings.get('maxmemory')}\nmaxmemory_policy:${settings.get('maxmemory-policy')}\n`,
+    `# Memory\nused_memory:${used}\nused_memory_human:${(used / 1_048_576).toFixed(2)}M\nmaxmemory:${settings.get('maxmemory')}\nmaxmemory_policy:${settings.get('maxmemory-policy')}\n`,
     stats,
     `# Replication\n${replicationInfo(replication)}connected_slaves:${replication.followers.size}\n`,
-    `# Keyspace\n${values.size === 0 ? '' : `db0:keys=${values.size},expires=0,avg_ttl=0\n`}`,
+    `# Keyspace\n${keyspace.join('')}`,
   ];
   const names = wanted.map((name) => name.toLowerCase());
   const isAll = names.length === 0 || names.some((name) => /^(all|default|everything)$/.test(name));
@@ -259,10 +235,29 @@ function blockingPop(store: RedisStore, args: readonly string[], first: boolean)
   return list([key, item]);
 }
 
-const flush: RedisCommand = ({ values }) => {
-  values.clear();
+function flush(databases: Iterable<RedisStore['values']>): RedisReply {
+  for (const values of databases) values.clear();
   return OK;
-};
+}
+
+export function databaseProblem({ settings }: RedisStore, index: string): RedisReply | undefined {
+  if (!/^-?\d{1,9}$/.test(index)) return NOT_AN_INTEGER;
+  return Number(index) >= 0 && Number(index) < Number(settings.get('databases'))
+    ? undefined
+    : error('ERR DB index is out of range');
+}
+
+/** `LPOP key count` */
+function popSome(store: RedisStore, [key = '', count]: readonly string[], first: boolean): RedisReply {
+  if (count === undefined) return pop(store, key, first);
+  if (!/^\d+$/.test(count)) return error('ERR value is out of range, must be positive');
+  const all = listAt(store, key);
+  if (all.length === 0) return text(undefined);
+  const ordered = first ? all : all.toReversed();
+  const rest = ordered.slice(Number(count));
+  storeOrDelete(store, key, first ? rest : rest.toReversed());
+  return list(ordered.slice(0, Number(count)));
+}
 
 const typeOf = (value: RedisValue | undefined): string => {
   if (value === undefined) return 'none';
@@ -281,17 +276,10 @@ const COMMANDS: Readonly<Record<string, readonly [number, number, RedisCommand]>
       return number(joined.length);
     },
   ],
-  auth: [
-    1,
-    2,
-    (store, args) =>
-      args.at(-1) === store.settings.get('requirepass')
-        ? OK
-        : error('WRONGPASS invalid username-password pair or user is disabled.'),
-  ],
+  auth: [1, 2, auth],
   blpop: [2, UNLIMITED, (store, args) => blockingPop(store, args, true)],
   brpop: [2, UNLIMITED, (store, args) => blockingPop(store, args, false)],
-  config: [1, 3, config],
+  config: [1, UNLIMITED, config],
   dbsize: [0, 0, ({ values }) => number(values.size)],
   decr: [1, 1, (store, [key = '']) => add(store, key, '-1')],
   decrby: [2, 2, (store, [key = '', by = '']) => add(store, key, String(-Number(by)))],
@@ -301,14 +289,15 @@ const COMMANDS: Readonly<Record<string, readonly [number, number, RedisCommand]>
   expire: [
     2,
     3,
-    ({ values }, [key = '', seconds], nowMs) => {
+    ({ values }, [key = '', seconds, option], nowMs) => {
+      if (option !== undefined) return error(`ERR not simulated: the option ${option} of expire`);
       const known = values.get(key);
       if (known !== undefined) known.expiresAtMs = nowMs + Number(seconds) * 1_000;
       return number(known === undefined ? 0 : 1);
     },
   ],
-  flushall: [0, 1, flush],
-  flushdb: [0, 1, flush],
+  flushall: [0, 1, (_store, _args, _nowMs, server) => flush(databasesOf(server).values())],
+  flushdb: [0, 1, ({ values }) => flush([values])],
   get: [1, 1, (store, [key = '']) => text(textAt(store, key))],
   hdel: [
     2,
@@ -336,9 +325,16 @@ const COMMANDS: Readonly<Record<string, readonly [number, number, RedisCommand]>
   ],
   incr: [1, 1, (store, [key = '']) => add(store, key, '1')],
   incrby: [2, 2, (store, [key = '', by = '']) => add(store, key, by)],
-  keys: [1, 1, ({ values }, [pattern = '']) => list([...values.keys()].filter((key) => matchesPattern(pattern, key)))],
+  keys: [
+    1,
+    1,
+    ({ values }, [pattern = '']) =>
+      /[[\\]/.test(pattern)
+        ? error('ERR not simulated: [ and \\ in a pattern')
+        : list([...values.keys()].filter((key) => matchesPattern(pattern, key))),
+  ],
   llen: [1, 1, (store, [key = '']) => number(listAt(store, key).length)],
-  lpop: [1, 1, (store, [key = '']) => pop(store, key, true)],
+  lpop: [1, 2, (store, args) => popSome(store, args, true)],
   lpush: [
     2,
     UNLIMITED,
@@ -351,7 +347,7 @@ const COMMANDS: Readonly<Record<string, readonly [number, number, RedisCommand]>
   lrange: [3, 3, range],
   mget: [1, UNLIMITED, (store, keys) => list(keys.map((key) => textAt(store, key) ?? ''))],
   ping: [0, 1, (_store, [said]) => (said === undefined ? status('PONG') : text(said))],
-  rpop: [1, 1, (store, [key = '']) => pop(store, key, false)],
+  rpop: [1, 2, (store, args) => popSome(store, args, false)],
   rpush: [
     2,
     UNLIMITED,
@@ -381,7 +377,7 @@ const COMMANDS: Readonly<Record<string, readonly [number, number, RedisCommand]>
   ],
   bgsave: [0, 1, () => status('Background saving started')],
   save: [0, 0, () => OK],
-  select: [1, 1, () => OK],
+  select: [1, 1, (store, [index = '']) => databaseProblem(store, index) ?? OK],
   set: [2, UNLIMITED, set],
   smembers: [1, 1, (store, [key = '']) => list(setAt(store, key))],
   ttl: [
@@ -415,7 +411,11 @@ function matchesPattern(pattern: string, key: string): boolean {
 }
 
 /** Commands that recreate the data, for the dump on disk. */
-export function dumpRedis({ values }: RedisStore, nowMs: number): string[][] {
+export function dumpRedis(store: RedisStore, nowMs: number): Commands {
+  return [...databasesOf(store)].flatMap(([database, values]) => inDatabase(database, dumpKeys(values, nowMs)));
+}
+
+function dumpKeys(values: RedisStore['values'], nowMs: number): Commands {
   return [...values].flatMap(([key, { value, expiresAtMs }]) => {
     const made =
       typeof value === 'string'
@@ -428,35 +428,4 @@ export function dumpRedis({ values }: RedisStore, nowMs: number): string[][] {
     const isLasting = expiresAtMs === Number.MAX_VALUE;
     return isLasting ? [made] : [made, ['expire', key, String(Math.ceil((expiresAtMs - nowMs) / 1_000))]];
   });
-}
-
-/** Formats a reply like redis-cli on a terminal. @source redis:src/redis-cli.c cliFormatReplyTTY */
-export function showReply(reply: RedisReply): string {
-  switch (reply.k) {
-    case 'number':
-      return `(integer) ${reply.number}\n`;
-    case 'error':
-      return `(error) ${reply.text}\n`;
-    case 'status':
-      return `${reply.text}\n`;
-    case 'text':
-      return reply.text === undefined ? '(nil)\n' : `${JSON.stringify(reply.text)}\n`;
-    case 'list': {
-      const width = String(reply.items.length).length;
-      const lines = reply.items.map((item, index) => `${String(index + 1).padStart(width)}) ${JSON.stringify(item)}\n`);
-      return lines.join('') || '(empty array)\n';
-    }
-  }
-}
-
-/** Formats a reply like redis-cli when its output is not a terminal. */
-export function printReply(reply: RedisReply): string {
-  switch (reply.k) {
-    case 'number':
-      return `${reply.number}\n`;
-    case 'list':
-      return reply.items.length === 0 ? '\n' : reply.items.map((item) => `${item}\n`).join('');
-    default:
-      return `${reply.text ?? ''}\n`;
-  }
 }

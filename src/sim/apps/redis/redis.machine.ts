@@ -1,21 +1,20 @@
-/** redis-server, which keeps its data in /data, and redis-cli. */
+/** redis-server, which keeps its data in /data. */
 
 import type { EventOf, ReplyEvent, RequestEvent, SignalEvent, StreamEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
-import { writePipe } from '../../kernel/pipe.ts';
-import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
+import { plainServer } from '../../kernel/statechart.ts';
 import { isRawText, type RawText } from '../../lib/network/raw-text.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { type ContainerProcessConfig, containerConfigOf } from '../../linux/container/container-process.ts';
 import { uidOf } from '../../linux/container/server-user.ts';
-import { terminalOf } from '../../linux/container/terminal.ts';
 import { bitnamiRedis } from '../bitnami/redis.ts';
-import { makeDirectory, writeData } from '../shared/databases/data-files.ts';
+import { makeDirectory } from '../shared/databases/data-files.ts';
 import { isReadOnlyMount } from '../shared/databases/entrypoint.ts';
 import { isPooled, type PoolRequest, tellLosses } from '../shared/databases/held-connections.ts';
 import {
   block,
+  type Caller,
   clientCommand,
   clientsInfo,
   freeConnections,
@@ -26,18 +25,10 @@ import {
   serveBlocked,
   TOO_MANY,
 } from './clients.ts';
-import {
-  dumpRedis,
-  info,
-  numberProblem,
-  printReply,
-  REDIS_SETTINGS,
-  type RedisReply,
-  type RedisStore,
-  redisSetting,
-  runRedis,
-  showReply,
-} from './commands.ts';
+import { type Commands, databaseProblem, inDatabase, info, runRedis } from './commands.ts';
+import { afterCommand, type Connection } from './connection.ts';
+import { makeRoom } from './memory-limit.ts';
+import { loadData, saveDump } from './persistence.ts';
 import {
   applyFromLeader,
   changesData,
@@ -47,11 +38,14 @@ import {
   replicaOf,
   startFollower,
 } from './replication.ts';
+import { respText, wordsOf } from './replies.ts';
+import { configure, isCluster, lackingSettings, REDIS_SETTINGS } from './settings.ts';
+import { error, type RedisReply, type RedisStore } from './store.ts';
+import { loginProblem, needsNoPassword } from './users.ts';
 
 /** A request of a client. */
-interface RedisRequest {
+interface RedisRequest extends Connection {
   readonly redis: readonly string[];
-  readonly password: string;
 }
 
 interface ServerMemory {
@@ -65,7 +59,7 @@ interface ServerMemory {
 type ServerEvent =
   | RequestEvent<Partial<RedisRequest> | PoolRequest<Partial<RedisRequest>> | RawText>
   /** Commands from the leader, and the end of that connection. */
-  | StreamEvent<unknown, readonly (readonly string[])[]>
+  | StreamEvent<unknown, Commands>
   | ReplyEvent
   | SignalEvent
   | { readonly type: 'RECONNECT' }
@@ -88,8 +82,6 @@ const redisServerMachine = plainServer<ServerMemory, ServerEvent>({
   },
 });
 
-const DUMP = 'dump.rdb';
-
 function start(me: ServerMemory, io: Io): void {
   const { store } = me;
   // Bitnami's `run.sh` takes all settings from variables.
@@ -100,12 +92,15 @@ function start(me: ServerMemory, io: Io): void {
   }
   log(io, 'C', '* oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo');
   log(io, 'C', `* Redis version=${store.version}, bits=64, commit=00000000, modified=0, pid=1, just started`);
+  if (args[0]?.startsWith('-') !== false)
+    log(io, 'C', '# Warning: no config file specified, using the default config.');
   const problem = configure(args, store, io);
   if (problem !== undefined) {
     for (const line of problem.split('\n')) io.log(line);
     io.exit(1);
     return;
   }
+  for (const name of lackingSettings(store)) io.log(`not simulated: the setting ${name} of redis`);
   const port = store.settings.get('port') ?? '';
   const isLocal = (store.settings.get('bind') ?? '')
     .split(' ')
@@ -127,15 +122,14 @@ function start(me: ServerMemory, io: Io): void {
     return;
   }
   if (uid !== (me.config?.user?.uid ?? 0) && io.readNode(data)?.uid !== uid) makeDirectory(io, data, uid);
-  const dump = io.readFile(`${data}/${DUMP}`);
-  if (dump !== undefined && !loadDump(store, dump, io.wallMs())) {
+  if (!loadData(store, io)) {
     log(io, 'M', '# Wrong signature trying to load DB from file');
     log(io, 'M', `# Fatal error loading the DB, check server logs. Exiting.`);
     io.exit(1);
     return;
   }
   log(io, 'M', '* Ready to accept connections tcp');
-  const leader = store.settings.get('replicaof') || store.settings.get('slaveof');
+  const leader = store.settings.get('replicaof');
   if (leader) replicaOf(store, io, loggerOf(io), leader.split(' '));
 }
 
@@ -143,60 +137,8 @@ function loggerOf(io: Io) {
   return (role: string, text: string) => log(io, role, text);
 }
 
-/** @returns false if the file is not a dump of this simulation */
-function loadDump(store: RedisStore, dump: string, nowMs: number): boolean {
-  try {
-    for (const command of JSON.parse(dump) as string[][]) runRedis(store, command.map(String), nowMs);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
 /** Entrypoint of Bitnami's images. */
 const BITNAMI_RUN = 'run.sh';
-
-/** Reads arguments such as `redis-server /etc/redis.conf --maxmemory 2mb`. @returns an error message if it cannot start */
-function configure(args: readonly string[], { settings, version, renamed }: RedisStore, io: Io): string | undefined {
-  const [path = ''] = args;
-  const lines: string[] = [];
-  if (path !== '' && !path.startsWith('-')) {
-    const text = io.readFile(path);
-    if (text === undefined)
-      return `*** FATAL CONFIG FILE ERROR ***\nFatal error, can't open config file '${path}': No such file or directory`;
-    lines.push(...text.split('\n'));
-  } else log(io, 'C', '# Warning: no config file specified, using the default config.');
-  const rest = path.startsWith('-') ? args : args.slice(1);
-  const quoted = rest.map((arg) => (arg === '' ? '""' : arg));
-  lines.push(
-    ...quoted
-      .join(' ')
-      .split(/(?:^| )--/)
-      .slice(1),
-  );
-  for (const [index, line] of withIncluded(lines, io).entries()) {
-    const [name = '', ...values] = line.trim().split(/\s+/);
-    if (name === '' || name.startsWith('#')) continue;
-    const problem = values.length === 0 ? 'wrong number of arguments' : numberProblem(name.toLowerCase(), values);
-    if (problem !== undefined)
-      return `*** FATAL CONFIG FILE ERROR (Redis ${version}) ***\nReading the configuration file, at line ${index + 1}\n>>> '${line.trim()}'\n${problem}`;
-    if (name.toLowerCase() === 'rename-command') {
-      const [command = '', other = ''] = values;
-      renamed.set(command.toLowerCase(), other.replace(/^"(.*)"$/, '$1').toLowerCase());
-      continue;
-    }
-    settings.set(name.toLowerCase(), redisSetting(name.toLowerCase(), values.join(' ')));
-  }
-  return undefined;
-}
-
-/** Replaces each `include` by the lines of its file. */
-function withIncluded(lines: readonly string[], io: Io): readonly string[] {
-  return lines.flatMap((line) => {
-    const [, path] = /^\s*include\s+(\S+)/.exec(line) ?? [];
-    return path === undefined ? line : withIncluded((io.readFile(path) ?? '').split('\n'), io);
-  });
-}
 
 /** Resolves names set by `rename-command`. */
 function originalCommand({ renamed }: RedisStore, [name = '', ...words]: readonly string[]): readonly string[] {
@@ -218,7 +160,7 @@ function answer(me: ServerMemory, io: Io, event: EventOf<ServerEvent, 'REQUEST'>
   else if ('holds' in body) answerRequest(me, io, event, body.login, Math.min(free, body.holds));
   else answerRequest(me, io, event, body, 0);
   tellLosses(io, clients.holders, { k: 'error', text: 'Error: Server closed the connection' } satisfies RedisReply);
-  serveBlocked(clients, io, (command) => runAndPropagate(store, io, command));
+  serveBlocked(clients, io, (database, command) => runAndPropagate(store, io, database, command));
 }
 
 /** @param forPool  how many connections the client keeps if its command succeeds */
@@ -226,80 +168,88 @@ function answerRequest(
   me: ServerMemory,
   io: Io,
   { call, fromIp }: EventOf<ServerEvent, 'REQUEST'>,
-  { redis, password = '' }: Partial<RedisRequest>,
+  { redis, password = '', user, database }: Partial<RedisRequest>,
   forPool: number,
 ): void {
   const { store, clients } = me;
+  const caller = { from: fromIp, user, password, database };
   if (redis === undefined) io.cancel(call, 'malformed HTTP response');
-  else if (redis[0] === 'PSYNC' && !isLocked(store, redis, password))
+  else if (redis[0] === 'PSYNC' && refusalOf(store, caller, 'psync') === undefined)
     startFollower(store, io, loggerOf(io), call, fromIp);
   else {
-    const reply = runCommand(me, io, redis, password, fromIp);
-    if (forPool > 0 && reply.k !== 'error') openPool(clients, io, call, fromIp, forPool);
-    else if (isBlocking(redis) && reply.k === 'text') block(clients, io, call, fromIp, redis);
+    const reply = runCommand(me, io, redis, caller);
+    if (forPool > 0 && reply.k !== 'error') openPool(clients, io, call, caller, forPool);
+    else if (isBlocking(redis) && reply.k === 'text') block(clients, io, call, caller, redis);
     else io.reply(call, reply);
   }
 }
 
-function isLocked({ settings }: RedisStore, command: readonly string[], password: string): boolean {
-  const wanted = settings.get('requirepass') ?? '';
-  return wanted !== '' && password !== wanted && command[0]?.toLowerCase() !== 'auth';
+/** @returns why a client may not run a command now */
+function refusalOf(store: RedisStore, caller: Caller, name: string): RedisReply | undefined {
+  const { settings, replication } = store;
+  if (settings.get('protected-mode') === 'yes' && needsNoPassword(store) && !/^(127\.|::1$)/.test(caller.from))
+    return error(
+      'DENIED Redis is running in protected mode because protected mode is enabled and no password is set for the default user.',
+    );
+  if (name === 'auth') return undefined;
+  const problem = loginProblem(store, caller) ?? databaseProblem(store, String(caller.database ?? 0));
+  if (problem !== undefined) return problem;
+  const needsNoData = /^(client|config|info|replicaof|role|select|slaveof)$/.test(name);
+  if (isCluster(store) && !needsNoData && name !== 'ping') return error('ERR not simulated: cluster-enabled');
+  if (
+    replication.leader !== '' &&
+    !replication.isUp &&
+    !needsNoData &&
+    settings.get('replica-serve-stale-data') === 'no'
+  )
+    return error("MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.");
+  if (!changesData(name)) return undefined;
+  if (replication.leader !== '')
+    return settings.get('replica-read-only') === 'no'
+      ? undefined
+      : error("READONLY You can't write against a read only replica.");
+  const isAlone = replication.followers.size < Number(settings.get('min-replicas-to-write'));
+  return isAlone ? error('NOREPLICAS Not enough good replicas to write.') : undefined;
 }
 
-function runCommand(me: ServerMemory, io: Io, typed: readonly string[], password: string, from: string): RedisReply {
+function runCommand(me: ServerMemory, io: Io, typed: readonly string[], caller: Caller): RedisReply {
   const { store, clients } = me;
   const command = originalCommand(store, typed);
-  if (isLocked(store, command, password)) return { k: 'error', text: 'NOAUTH Authentication required.' };
   const [name = '', ...words] = command;
+  const evict = (database: number, key: string) => runAndPropagate(store, io, database, ['del', key]);
+  const refusal = refusalOf(store, caller, name.toLowerCase()) ?? makeRoom(store, name, evict);
+  if (refusal !== undefined) return refusal;
   if (/^(replicaof|slaveof)$/i.test(name) && words.length === 2) {
     replicaOf(store, io, loggerOf(io), words);
     return { k: 'status', text: 'OK' };
   }
   if (/^info$/i.test(name)) return info(store, clientsInfo(store, clients), words);
-  if (/^client$/i.test(name)) return clientCommand(clients, io, from, words);
+  if (/^client$/i.test(name)) return clientCommand(clients, io, caller, words);
   if (/^(bg)?save$/i.test(name)) saveDump(store, io);
-  if (changesData(name) && store.replication.leader !== '')
-    return { k: 'error', text: "READONLY You can't write against a read only replica." };
-  return runAndPropagate(store, io, command);
+  return runAndPropagate(store, io, caller.database ?? 0, command);
 }
 
-function runAndPropagate(store: RedisStore, io: Io, command: readonly string[]): RedisReply {
-  const reply = runRedis(store, command, io.wallMs());
+function runAndPropagate(store: RedisStore, io: Io, database: number, command: readonly string[]): RedisReply {
+  const reply = runRedis(store, database, command, io.wallMs());
   const waits = isBlocking(command) && reply.k === 'text';
-  if (changesData(command[0] ?? '') && reply.k !== 'error' && !waits) propagate(store, io, [command]);
+  if (changesData(command[0] ?? '') && reply.k !== 'error' && !waits)
+    propagate(store, io, inDatabase(database, [command]));
   return reply;
 }
 
 /** Runs inline commands, one per line, as typed into `nc`. */
 function runInline(me: ServerMemory, io: Io, text: string, from: string): RawText {
-  let password = '';
+  let connection: Connection = { password: '' };
   let answer = '';
   for (const command of text.split(/\r?\n/).map(wordsOf)) {
     const name = command[0]?.toLowerCase();
     if (name === undefined) continue;
     if (name === 'quit') return { text: `${answer}+OK\r\n`, closes: true };
-    const reply = runCommand(me, io, command, password, from);
-    if (name === 'auth' && reply.k === 'status') password = command.at(-1) ?? '';
+    const reply = runCommand(me, io, command, { ...connection, from });
+    connection = afterCommand(connection, command, reply);
     answer += respText(reply);
   }
   return { text: answer };
-}
-
-/** Formats a reply in the protocol RESP. @source https://redis.io/docs/latest/develop/reference/protocol-spec */
-function respText(reply: RedisReply): string {
-  const bulk = (text: string) => `$${text.length}\r\n${text}\r\n`;
-  switch (reply.k) {
-    case 'status':
-      return `+${reply.text}\r\n`;
-    case 'error':
-      return `-${reply.text}\r\n`;
-    case 'number':
-      return `:${reply.number}\r\n`;
-    case 'text':
-      return reply.text === undefined ? '$-1\r\n' : bulk(reply.text);
-    case 'list':
-      return `*${reply.items.length}\r\n${reply.items.map(bulk).join('')}`;
-  }
 }
 
 function stop(store: RedisStore, io: Io): void {
@@ -312,10 +262,6 @@ function stop(store: RedisStore, io: Io): void {
   }
   log(io, 'M', '# Redis is now ready to exit, bye bye...');
   io.exit(0);
-}
-
-function saveDump(store: RedisStore, io: Io): void {
-  writeData(io, `${store.settings.get('dir')}/${DUMP}`, JSON.stringify(dumpRedis(store, io.wallMs())));
 }
 
 function log(io: Io, role: string, text: string): void {
@@ -349,159 +295,3 @@ export const bitnamiRedisProgram: Program = {
   saving: { version: 1, holdsData: true },
   init: (start) => redisServerProgram.init({ ...start, args: [BITNAMI_RUN] }),
 };
-
-interface ClientMemory {
-  readonly config: ContainerProcessConfig | undefined;
-  readonly options: ReadonlyMap<string, string>;
-  readonly host: string;
-  readonly port: string;
-  readonly password: string;
-  /** Commands still to send. */
-  readonly commands: string[][];
-  /** Whether commands are typed at a terminal. */
-  readonly isTyped: boolean;
-}
-
-type ClientEvent =
-  | ReplyEvent<unknown, RedisReply>
-  | SignalEvent
-  | { readonly type: 'STDIN'; readonly text: string }
-  | { readonly type: 'STDIN_EOF' };
-type Args<Type extends ClientEvent['type']> = ActionArgs<ClientMemory, ClientEvent, Type>;
-
-const redisClientMachine = plainServer<ClientMemory, ClientEvent>({
-  id: 'redis-cli',
-  description:
-    'redis-cli sends commands from its arguments, its input or its prompt, one at a time, and prints the replies.',
-  state: 'Asking',
-  start: ({ context: { me, io } }) => begin(me, io),
-  on: {
-    REPLY: onReply,
-    STDIN: onLine,
-    STDIN_EOF: ({ context }) => context.io.exit(0),
-    SIGINT: ({ context }) => context.io.exit(0),
-  },
-});
-
-function begin(me: ClientMemory, io: Io): void {
-  const { options } = me;
-  const other = [...options.keys()].find((option) => !WITH_VALUE.includes(option) && !SWITCHES.includes(option));
-  const repeats = options.get('-r') ?? '1';
-  const isCount = /^\d+$/.test(repeats) && Number(repeats) * me.commands.length <= MAX_REPEATS;
-  const refused = other ?? (options.has('-r') && !isCount ? `-r ${repeats}` : undefined);
-  if (refused !== undefined) {
-    print(me, io, 'stderr', `not simulated: redis-cli ${refused}\n`);
-    io.exit(64);
-    return;
-  }
-  if (!(connectTimeoutMs(me) >= 0 && connectTimeoutMs(me) < Number.MAX_SAFE_INTEGER)) {
-    print(me, io, 'stderr', 'Invalid connection timeout for -t.\n');
-    io.exit(1);
-    return;
-  }
-  for (const command of me.commands.splice(0))
-    for (let count = 0; count < Number(repeats); count++) me.commands.push(command);
-  sendNext(me, io);
-}
-
-const connectTimeoutMs = ({ options }: ClientMemory) => Math.ceil(Number(options.get('-t') ?? 0) * 1_000);
-
-function sendNext(me: ClientMemory, io: Io): void {
-  const command = me.commands.shift();
-  if (command === undefined && me.isTyped) prompt(me, io, `${me.host}:${me.port}> `);
-  else if (command === undefined) io.exit(0);
-  else {
-    const timeouts = {
-      timeoutMs: 0,
-      connectTimeoutMs: connectTimeoutMs(me),
-      readTimeoutMs: isBlocking(command) ? 0 : 60_000,
-    };
-    io.request(`${me.host}:${me.port}`, { redis: command, password: me.password }, timeouts);
-  }
-}
-
-function prompt(me: ClientMemory, io: Io, text: string): void {
-  print(me, io, 'stdout', text);
-  const terminal = terminalOf(io, me.config?.terminal);
-  if (terminal !== undefined) terminal.hasPrompt = true;
-}
-
-function onLine({ context: { me, io }, event: { text } }: Args<'STDIN'>): void {
-  const words = wordsOf(text);
-  if (/^(quit|exit)$/i.test(words[0] ?? '')) io.exit(0);
-  else {
-    if (words.length > 0) me.commands.push(words);
-    sendNext(me, io);
-  }
-}
-
-function onReply({ context: { me, io }, event: { ok, body, error } }: Args<'REPLY'>): void {
-  if (ok) {
-    const { options } = me;
-    const isRaw = options.has('--raw') || (me.config?.terminal === undefined && !options.has('--no-raw'));
-    if (body.k === 'error' && options.has('-e') && !me.isTyped) {
-      print(me, io, 'stderr', printReply(body));
-      io.exit(1);
-      return;
-    }
-    print(me, io, 'stdout', isRaw ? printReply(body) : showReply(body));
-    sendNext(me, io);
-    return;
-  }
-  const why = /no such host/.test(error)
-    ? 'Name or service not known'
-    : /lookup/.test(error)
-      ? 'Temporary failure in name resolution'
-      : /refused/.test(error)
-        ? 'Connection refused'
-        : 'Connection timed out';
-  const problem = error.includes('malformed HTTP')
-    ? 'Error: Protocol error, got "H" as reply type byte'
-    : `Could not connect to Redis at ${me.host}:${me.port}: ${why}`;
-  print(me, io, 'stderr', `${problem}\n`);
-  if (me.isTyped) prompt(me, io, 'not connected> ');
-  else io.exit(1);
-}
-
-function print({ config }: ClientMemory, io: Io, stream: 'stdout' | 'stderr', text: string): void {
-  if (config?.output !== undefined) writePipe(io, config.output, { stream, text });
-  else for (const line of text.replace(/\n$/, '').split('\n')) io.log(line);
-}
-
-/** The options that are simulated. The server has one database and one user, and is never a part of a cluster (`-c`). */
-const WITH_VALUE = ['-h', '-p', '-a', '--pass', '-n', '--user', '-r', '-t'];
-const SWITCHES = ['--raw', '--no-raw', '--no-auth-warning', '-e', '-c', '-2', '-4'];
-const MAX_REPEATS = 100_000;
-
-function readArguments(args: readonly string[]): { options: Map<string, string>; command: string[] } {
-  const options = new Map<string, string>();
-  let at = 0;
-  for (; args[at]?.startsWith('-'); at++)
-    options.set(args[at]!, WITH_VALUE.includes(args[at]!) ? (args[++at] ?? '') : '');
-  return { options, command: args.slice(at) };
-}
-
-export const redisClientProgram: Program = {
-  name: 'redis-cli',
-  machine: redisClientMachine,
-  saving: { version: 1, holdsData: false },
-  init: ({ args, env, config }: ProcessStart): ClientMemory => {
-    const { options, command } = readArguments(args);
-    const own = containerConfigOf(config);
-    const typed = (own?.stdin ?? '').split('\n').map((line) => wordsOf(line));
-    const commands = command.length > 0 ? [command] : typed.filter((words) => words.length > 0);
-    const host = options.get('-h') ?? '127.0.0.1';
-    const port = options.get('-p') ?? '6379';
-    const password = options.get('-a') ?? options.get('--pass') ?? env['REDISCLI_AUTH'] ?? '';
-    const isTyped = commands.length === 0 && own?.keepsStdin === true && own.terminal !== undefined;
-    return { config: own, options, host, port, password, commands, isTyped };
-  },
-};
-
-/** Splits a line into words: `set greeting "hello world"`. */
-function wordsOf(line: string): string[] {
-  return Array.from(
-    line.matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g),
-    ([, double, single, plain]) => double ?? single ?? plain ?? '',
-  );
-}

@@ -1,7 +1,9 @@
 /** Replication of redis: a replica receives a copy of the data, then every command that changes it. @source redis:src/replication.c */
 import type { CallId, Io } from '../../kernel/io.ts';
 import { SECOND } from '../../lib/units.ts';
-import { dumpRedis, type RedisStore, runRedis } from './commands.ts';
+import { type Commands, dumpRedis, replay } from './commands.ts';
+import { addToJournal } from './persistence.ts';
+import type { RedisStore } from './store.ts';
 
 /** Tag of the request to the leader, which stays open. */
 const LEADER = 'leader';
@@ -38,20 +40,20 @@ export function connectToLeader(
   log('S', `* Connecting to MASTER ${replication.leader}`);
   log('S', '* MASTER <-> REPLICA sync started');
   const password = settings.get('masterauth') ?? '';
-  const request = { redis: ['PSYNC', '?', '-1'], password };
+  const request = { redis: ['PSYNC', '?', '-1'], password, user: settings.get('masteruser') || undefined };
   replication.call = io.request(replication.leader, request, { tag: LEADER, timeoutMs: 0 });
 }
 
 /** Applies commands from the leader: first the copy of its data, then its changes. */
-export function applyFromLeader(store: RedisStore, io: Io, log: Log, commands: readonly (readonly string[])[]): void {
+export function applyFromLeader(store: RedisStore, io: Io, log: Log, commands: Commands): void {
+  const changes = store.replication.isUp ? commands : [['flushall'], ...commands];
   if (!store.replication.isUp) {
-    store.values.clear();
     store.replication.isUp = true;
     log('S', '* Master replied to PING, replication can continue...');
     log('S', '* MASTER <-> REPLICA sync: Finished with success');
   }
-  for (const command of commands) runRedis(store, command, io.wallMs());
-  propagate(store, io, commands);
+  replay(store, changes, io.wallMs());
+  propagate(store, io, changes);
 }
 
 /** The connection to the leader failed or was closed. */
@@ -72,7 +74,10 @@ export function startFollower(store: RedisStore, io: Io, log: Log, call: CallId,
   log('M', `* Synchronization with replica ${fromIp}:6379 succeeded`);
 }
 
-export function propagate({ replication }: RedisStore, io: Io, commands: readonly (readonly string[])[]): void {
+/** Tells the journal and the replicas of a change. */
+export function propagate(store: RedisStore, io: Io, commands: Commands): void {
+  const { replication } = store;
+  addToJournal(store, io, commands);
   for (const call of replication.followers) {
     if (io.isOpen(call)) io.push(call, commands);
     else replication.followers.delete(call);

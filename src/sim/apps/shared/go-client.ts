@@ -2,6 +2,7 @@
 
 import type { ReplyEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
+import { gunzip } from '../../lib/archive/gzip.ts';
 import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { isRawText, type RawText } from '../../lib/network/raw-text.ts';
 
@@ -18,7 +19,10 @@ export type GetResult =
   | { readonly ok: false; readonly error: string };
 
 export function getResult({ ok, body, error }: ReplyEvent<unknown, AppResponse>, url: string): GetResult {
-  if (ok) return { ok: true, status: body.status, body: body.body };
+  if (ok) {
+    const isCompressed = body.headers?.['Content-Encoding'] === 'gzip';
+    return { ok: true, status: body.status, body: isCompressed ? (gunzip(body.body) ?? '') : body.body };
+  }
   const isTimeout = /timeout|deadline/.test(error);
   return {
     ok: false,

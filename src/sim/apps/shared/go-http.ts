@@ -6,6 +6,7 @@ import { type FlagTable, type ParsedFlags, parseFlags } from '../../lib/flags/fl
 import { type AppRequest, type AppResponse, statusText } from '../../lib/network/http.ts';
 import { percentDecoded } from '../../lib/network/percent-decode.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
+import { headerOf } from './http-text.ts';
 import {
   end,
   httpRequestOf,
@@ -115,11 +116,6 @@ export function redirect({ request, path }: HttpCall, location: string, status =
     .replaceAll('>', '&gt;')
     .replaceAll('"', '&#34;');
   return { status, headers, body: `<a href="${shown}">${statusText(status)}</a>.\n\n` };
-}
-
-export function headerOf({ headers = {} }: AppRequest, name: string): string | undefined {
-  const wanted = name.toLowerCase();
-  return Object.entries(headers).find(([key]) => key.toLowerCase() === wanted)?.[1];
 }
 
 export function hostOf(request: AppRequest): string {

@@ -8,7 +8,8 @@ import { SECOND } from '../../lib/units.ts';
 import { problemWith } from '../shared/backend-requests.ts';
 import type { DatabaseRequest } from '../shared/databases/protocol.ts';
 import { continueQuestion, type Question, type QuestionAnswer, startQuestion } from '../shared/databases/question.ts';
-import { type HandlerResponse, headerOf, httpCallOf, responseOf } from '../shared/go-http.ts';
+import { type HandlerResponse, httpCallOf, responseOf } from '../shared/go-http.ts';
+import { headerOf } from '../shared/http-text.ts';
 import { end, endNotSimulated, httpRequestOf, print, type Server, type ServerRun } from '../shared/server.ts';
 
 function gunicornLog(run: ServerRun, pid: number, text: string): void {

@@ -5,7 +5,7 @@ import { type Placeholder, partsOf } from '../../../k8s/api/protocols/own-call.t
 import { isRecord } from '../../../lib/is-record.ts';
 import { checkLimit } from '../../../lib/limit.ts';
 import type { AppRequest } from '../../../lib/network/http.ts';
-import { headerOf } from '../../shared/go-http.ts';
+import { headerOf } from '../../shared/http-text.ts';
 
 /** What placeholders can read. */
 export interface Values {

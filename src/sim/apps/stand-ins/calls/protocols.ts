@@ -7,9 +7,9 @@ import { isRecord } from '../../../lib/is-record.ts';
 import { type AppRequest, type AppResponse, statusText } from '../../../lib/network/http.ts';
 import { percentDecoded } from '../../../lib/network/percent-decode.ts';
 import { isMongoReply, type MongoRequest } from '../../mongo/protocol.ts';
-import type { RedisReply } from '../../redis/commands.ts';
+import type { RedisReply } from '../../redis/store.ts';
 import { type DatabaseRequest, isDatabaseReply } from '../../shared/databases/protocol.ts';
-import { headerOf } from '../../shared/go-http.ts';
+import { headerOf } from '../../shared/http-text.ts';
 import type { Dialect } from '../../sql/parse/syntax.ts';
 import { splitStatements } from '../../sql/parse/tokens.ts';
 import type { SqlResult } from '../../sql/result.ts';
@@ -125,11 +125,16 @@ const REDIS_WORD = /"([^"]*)"|'([^']*)'|((?:\$\{[^}]*\}|\S)+)/g;
 
 const redis: Client = {
   request(call, target, values) {
-    const { password } = loginOf(call, target, values);
+    const { user, password, database } = loginOf(call, target, values);
     const words = Array.from((call.statement ?? '').matchAll(REDIS_WORD), ([, double, single, plain]) =>
       fill(double ?? single ?? plain ?? '', values),
     );
-    return { redis: words.length === 0 ? ['PING'] : words, password };
+    return {
+      redis: words.length === 0 ? ['PING'] : words,
+      password,
+      ...(user && { user }),
+      ...(database && { database: Number(database) }),
+    };
   },
   outcome(body) {
     if (!isRedisReply(body)) return undefined;

@@ -29,6 +29,7 @@ export interface Transfer {
     readonly headersToo: boolean;
     readonly bodyToo: boolean;
     readonly follows: boolean;
+    readonly decompresses?: boolean;
     /** Empty for standard output. */
     readonly output: string;
   };
@@ -113,6 +114,7 @@ export function transfersOf(run: ShellRun, options: ToolOptions): Transfer[] | n
       headersToo: options.has('I') || options.has('i') || options.get('X') === 'HEAD',
       bodyToo: !options.has('I') && options.get('X') !== 'HEAD',
       follows: options.has('L'),
+      decompresses: options.has('compressed'),
       output: output === '-' ? '' : directory + output,
     };
     transfers.push({ text, url, given });
@@ -174,6 +176,7 @@ function requestOf(run: ShellRun, options: ToolOptions, url: Url, body: string |
     Host: url.host,
     'User-Agent': options.get('A') ?? `curl/${curlVersion(run)}`,
     Accept: options.has('json') ? type : '*/*',
+    ...(options.has('compressed') && { 'Accept-Encoding': 'deflate, gzip, br, zstd' }),
     ...(user !== undefined && { Authorization: `Basic ${encodeBase64(user)}` }),
     ...(token !== undefined && { Authorization: `Bearer ${token}` }),
     ...(referer !== undefined && { Referer: referer }),

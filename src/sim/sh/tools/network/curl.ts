@@ -1,5 +1,6 @@
 /** `curl`: sends the requests of its command line, follows redirects, tries again, and prints the answers. */
 
+import { gunzip } from '../../../lib/archive/gzip.ts';
 import { byteLength } from '../../../lib/bytes.ts';
 import { parseCertificates } from '../../../lib/certificates/certificate.ts';
 import type { AppRequest } from '../../../lib/network/http.ts';
@@ -221,7 +222,9 @@ function report(run: ShellRun, state: Curl, { given }: Transfer, fetch: Fetch, o
     return curlError(run, quiet, [47, `Maximum (${fetch.redirects}) redirects followed`]);
   const hasFailed = given.failOnError && answer.status >= 400;
   const hasBody = given.bodyToo && (!hasFailed || given.showsErrorBody);
-  const text = (given.headersToo ? heads : '') + (hasBody ? answer.body : '');
+  const isPacked = given.decompresses === true && headerOf(answer, 'Content-Encoding') === 'gzip';
+  const body = isPacked ? (gunzip(answer.body) ?? '') : answer.body;
+  const text = (given.headersToo ? heads : '') + (hasBody ? body : '');
   if (state.createsDirectories === true)
     for (const { index } of output.matchAll(/(?!^)\//g)) makeDirectory(run, output.slice(0, index));
   if (output === '') write(run, text);
