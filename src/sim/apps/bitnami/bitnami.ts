@@ -56,9 +56,24 @@ export function beginSetup(run: ServerRun, checks: string): void {
   bitnamiLog(run, `Validating settings in ${checks}`);
 }
 
+/** @returns the variable that asks for a replica of a database. Such a server starts with data of its own. */
+export function replicaVariable(run: Pick<ServerRun, 'me'>): string | undefined {
+  const isReplica = ([name, value]: readonly [string, string]) =>
+    /_REPLICA(TION|_SET)_MODE$/.test(name) && /^(slave|secondary|hidden|arbiter)$/.test(value);
+  return isBitnami(run) ? Object.entries(run.me.env).find(isReplica)?.[0] : undefined;
+}
+
+/** A replica answers only what the probes of its chart ask. */
+export function replicaLimit(run: Pick<ServerRun, 'me'>, statements: readonly string[]): string | undefined {
+  const variable = replicaVariable(run);
+  const isProbe = statements.every((statement) => /^\s*(select 1|show status)\s*;?\s*$/i.test(statement));
+  return variable === undefined || isProbe ? undefined : `not simulated: replication by ${variable}`;
+}
+
 /** Creates the file that probes of Bitnami's charts check. */
 export function endSetup(run: ServerRun): void {
   if (!isBitnami(run)) return;
+  if (replicaVariable(run) !== undefined) run.io.log(`not simulated: replication by ${replicaVariable(run)}`);
   containerFiles(run).write(`/opt/bitnami/${nameOf(run)}/tmp/.initialized`, '');
   bitnamiLog(run, `** ${titleOf(run)} setup finished! **`);
   bitnamiLog(run, '');

@@ -71,7 +71,8 @@ export function runCommands(store: MemcachedStore, input: string, nowMs: number,
         answer += quiet ? '' : `${output}${CRLF}`;
         continue;
       }
-    } else output = Object.hasOwn(COMMANDS, name) ? COMMANDS[name]!({ store, words, nowMs, upSeconds }) : 'ERROR';
+    } else if (/^m[adegns]$/.test(name)) output = `SERVER_ERROR not simulated: the meta command ${name}`;
+    else output = Object.hasOwn(COMMANDS, name) ? COMMANDS[name]!({ store, words, nowMs, upSeconds }) : 'ERROR';
     at = end + 1;
     answer += quiet ? '' : `${output}${CRLF}`;
   }

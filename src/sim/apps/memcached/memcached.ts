@@ -1,5 +1,6 @@
 /** memcached, with its text protocol for `nc`, `telnet` and programs. */
 
+import { textOfByte } from '../../lib/bytes.ts';
 import { flagErrorText, scanFlags } from '../../lib/flags/scan.ts';
 import { isRawText } from '../../lib/network/raw-text.ts';
 import { SECOND } from '../../lib/units.ts';
@@ -90,14 +91,26 @@ function start(run: ServerRun<Memcached>): void {
     end(run, 64, 'Cannot set item size limit higher than 1/2 of memory max.');
   // The image has its own user, so this happens only if the pod asks for root.
   else if (user?.uid === 0 && !options.has('u')) end(run, 64, "can't run as root without the -u switch");
-  else if (!(port > 0 && port < 65_536 && io.listen(port)))
+  else if (
+    !(
+      port > 0 &&
+      port < 65_536 &&
+      io.listen(port, { ip: /^(127\.0\.0\.1|localhost)$/.test(options.get('l') ?? '') ? '127.0.0.1' : undefined })
+    )
+  )
     end(run, 71, `failed to listen on TCP port ${port}: Address already in use`);
 }
+
+const BINARY_REQUEST = textOfByte(0x80);
 
 function onRequest(run: ServerRun<Memcached>, { call, fromIp, body }: IncomingRequest): void {
   const { io, me, state } = run;
   if (!isRawText(body)) {
     io.cancel(call, 'EOF');
+    return;
+  }
+  if (body.text.startsWith(BINARY_REQUEST)) {
+    io.reply(call, { text: 'SERVER_ERROR not simulated: the binary protocol\r\n', closes: true });
     return;
   }
   const { store, unfinished } = state;

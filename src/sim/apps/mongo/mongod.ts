@@ -3,7 +3,7 @@
 import { formatDate } from '../../lib/time/strftime.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
 import {
-  allowsEmptyPassword, beginSetup, bitnamiLog, emptyPassword, endSetup, isBitnami, printUnlessBitnami,reportProblems, 
+  allowsEmptyPassword, beginSetup, bitnamiLog, emptyPassword, endSetup, isBitnami, printUnlessBitnami,replicaVariable, reportProblems, 
 } from '../bitnami/bitnami.ts'; // biome-ignore format: a list of names reads best as running text
 import { containerFiles } from '../shared/container-files.ts';
 import { makeDirectory, writeData } from '../shared/databases/data-files.ts';
@@ -19,6 +19,7 @@ import {
 import { end, type IncomingRequest, isHttpRequest, print, type Server, type ServerRun } from '../shared/server.ts';
 import { type Collection, type MongoData, saveCollection } from './collections.ts';
 import { isMongoRequest, type MongoReply, type MongoRequest, OPEN_WARNING } from './protocol.ts';
+import { settingsOf } from './settings.ts';
 import {
   currentDatabase,
   type MongoSession,
@@ -259,8 +260,10 @@ function nextScript(run: MongodRun): void {
 /** Whether clients must authenticate, which is so once a root user is configured. */
 function isLocked(run: MongodRun): boolean {
   if (run.state.stage === 'temporary') return false;
-  return run.state.options.has('auth') || rootOf(run).user !== '';
+  return settingsOf(run).needsLogin || rootOf(run).user !== '';
 }
+
+const NO_TLS = 'not simulated: TLS in MongoDB';
 
 function serve(run: MongodRun): void {
   const { io, state } = run;
@@ -274,7 +277,11 @@ function serve(run: MongodRun): void {
     host: io.hostname,
   });
   if (!isLocked(run)) log(run, 'W', 'CONTROL', 22_120, OPEN_WARNING);
-  if (!io.listen(portOf(run))) {
+  const { needsTls, isReplica, isLocal } = settingsOf(run);
+  if (needsTls) io.log(NO_TLS);
+  if (isReplica && replicaVariable(run) === undefined)
+    io.log('not simulated: replica sets; this server has data of its own');
+  if (!io.listen(portOf(run), { ip: isLocal ? '127.0.0.1' : undefined })) {
     log(run, 'E', 'CONTROL', 20_568, 'Error setting up listener', {
       error: { code: 9_001, codeName: 'SocketException', errmsg: 'Address already in use' },
     });
@@ -304,6 +311,10 @@ function onRequest(run: MongodRun, { call, fromIp, body }: IncomingRequest): voi
   const { connection, database, env, user, userDatabase, password, stays } = body;
   const known = state.connections.get(connection);
   const session = known ?? newMongoSession(state.nextConnection++, database, env);
+  if (state.stage !== 'temporary' && settingsOf(run).needsTls) {
+    io.reply(call, replyFor(run, session, [{ text: `${NO_TLS}\n`, isError: true }], 64));
+    return;
+  }
   if (known === undefined && user !== '') session.account = logIn(state.data, userDatabase, user, password);
   if (known === undefined && user !== '' && session.account === undefined) {
     log(run, 'I', 'ACCESS', 5_286_307, 'Failed to authenticate', {
@@ -315,7 +326,7 @@ function onRequest(run: MongodRun, { call, fromIp, body }: IncomingRequest): voi
     io.reply(call, replyFor(run, session, [{ text: 'MongoServerError: Authentication failed.\n', isError: true }], 1));
     return;
   }
-  const { output, status, pauseMs } = runScripts(run, session, body);
+  const { output, status, pauseMs } = runScripts(run, session, body, fromIp);
   state.connections.delete(session.id);
   if (stays && status === undefined) keepConnection(state, session);
   const reply = replyFor(run, session, output, status);
@@ -352,7 +363,12 @@ function replyFor(
 }
 
 /** Scripts stop at the first error; an interactive session continues. */
-function runScripts(run: MongodRun, session: MongoSession, { scripts, isOld, stays, wantsJson }: MongoRequest) {
+function runScripts(
+  run: MongodRun,
+  session: MongoSession,
+  { scripts, isOld, stays, wantsJson }: MongoRequest,
+  fromIp: string,
+) {
   const { io, state } = run;
   const output: { readonly text: string; readonly isError: boolean }[] = [];
   let pauseMs = 0;
@@ -362,7 +378,9 @@ function runScripts(run: MongodRun, session: MongoSession, { scripts, isOld, sta
     nowMs: io.wallMs(),
     version: state.version,
     isLocked: isLocked(run),
-    isReplica: state.options.has('replSet'),
+    isReplica: settingsOf(run).isReplica,
+    isRemote: fromIp !== '127.0.0.1' && fromIp !== io.ip,
+    isSecondary: replicaVariable(run) !== undefined,
     isOld,
     wantsJson: wantsJson === true,
     natives: {

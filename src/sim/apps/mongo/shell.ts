@@ -48,6 +48,10 @@ export interface ShellEnvironment {
   readonly isLocked: boolean;
   /** Whether the server was started with `--replSet`. */
   readonly isReplica: boolean;
+  /** Its data would come from another member of the replica set. */
+  readonly isSecondary?: boolean;
+  /** The client is in another pod. Scripts run in the server, which does not have its files. */
+  readonly isRemote?: boolean;
   /** Whether the client is `mongo`, the predecessor of `mongosh`, which formats values differently. */
   readonly isOld: boolean;
   readonly wantsJson: boolean;
@@ -212,9 +216,11 @@ function callNamed(
 ): Value {
   if (name.startsWith('#') && isFields(self)) {
     const [kind, method = ''] = name.split('.');
+    if (kind === '#collection' && shell.isSecondary) throw new UnknownPart('replica sets');
     const methods = METHODS.find(([item]) => item === kind)![1];
     return methods[method]!(methodContextOf(shell, session, run), self, args);
   }
+  if (name.startsWith('fs.') && shell.isRemote) throw new UnknownPart('files in a script for a server in another pod');
   if (name.startsWith('console.')) return functions['print']!(shell, session, args);
   const own = name.startsWith('mongo.') ? functions[name.slice('mongo.'.length)] : undefined;
   return own === undefined

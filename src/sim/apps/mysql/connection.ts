@@ -5,6 +5,7 @@ import { readText } from '../../sh/files.ts';
 import {
   type ClientOptions,
   type ClientOptionTable,
+  hasOption,
   optionOf,
   readClientOptions,
 } from '../shared/databases/client-options.ts';
@@ -15,11 +16,11 @@ import { CONFIG_FILES, optionParts, optionsIn } from './my-cnf.ts';
 const NAMES: Readonly<Record<string, string>> = {
   h: 'host', host: 'host', P: 'port', port: 'port', u: 'user', user: 'user', p: 'password', password: 'password', S: 'socket', socket: 'socket',
   protocol: 'protocol', 'connect-timeout': 'timeout', connect_timeout: 'timeout', V: 'version', version: 'version', v: 'verbose', verbose: 'verbose',
-  C: 'ignored', 'ssl-mode': 'value ignored', ssl: 'ignored', 'skip-ssl': 'ignored', 'skip-ssl-verify-server-cert': 'ignored', 'no-defaults': 'ignored',
+  C: 'ignored', 'ssl-mode': 'tls mode', ssl: 'ignored', 'skip-ssl': 'no tls', 'skip-ssl-verify-server-cert': 'ignored', 'no-defaults': 'ignored',
   'defaults-file': 'value ignored', 'defaults-extra-file': 'value ignored', 'default-character-set': 'value ignored', 'get-server-public-key': 'ignored',
 }; // biome-ignore format: a table
 
-const WITH_VALUE = ['host', 'port', 'user', 'password', 'socket', 'protocol', 'timeout', 'value ignored'];
+const WITH_VALUE = ['host', 'port', 'user', 'password', 'socket', 'protocol', 'timeout', 'tls mode', 'value ignored'];
 
 export function readMysqlOptions(
   args: readonly string[],
@@ -80,6 +81,7 @@ export function sendToMysql(run: ContainerRun, options: ClientOptions, asking: M
       statements,
       isForced,
       isLocal: isSocket,
+      tlsMode: hasOption(options, 'no tls') ? 'disabled' : optionOf(options, 'tls mode')?.toLowerCase(),
     } satisfies DatabaseRequest,
   };
   if (!/^\d{1,9}$/.test(seconds))

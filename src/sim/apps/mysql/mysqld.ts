@@ -36,7 +36,7 @@ import { newMysqlStore } from '../sql/new-store.ts';
 import type { Session } from '../sql/session.ts';
 import { MYSQL_SETTINGS } from '../sql/settings.ts';
 import { mysqlConfig, writeAutoFile } from './config.ts';
-import { authenticate } from './login.ts';
+import { authenticate, loginRefusal } from './login.ts';
 import { asMariadbMessage } from './mariadb-messages.ts';
 import {
   type CopyReply,
@@ -417,7 +417,8 @@ function serve(run: MysqlRun): void {
     io.exit(1);
     return;
   }
-  if (!io.listen(port(run), { maySpeakFirst: true })) {
+  const isLocal = /^(127\.0\.0\.1|localhost)$/.test(state.facts.settings.get('bind_address') ?? '');
+  if (!io.listen(port(run), { maySpeakFirst: true, ip: isLocal ? '127.0.0.1' : undefined })) {
     serverLog(run, `Can't start server: Bind on TCP/IP port: Address already in use`, 'MY-010262', 'ERROR');
     serverLog(run, `Do you already have another mysqld server running on port: ${port(run)} ?`, 'MY-010257', 'ERROR');
     serverLog(run, 'Aborting', 'MY-010119', 'ERROR');
@@ -455,6 +456,11 @@ function onRequest(run: MysqlRun, { call, fromIp, body }: IncomingRequest): void
   if (account === undefined) {
     const text = `Access denied for user '${request.user}'@'${from}' (using password: ${request.password ? 'YES' : 'NO'})`;
     io.reply(call, refuse(1045, '28000', text));
+    return;
+  }
+  const refusal = loginRefusal(run, request, account);
+  if (refusal !== undefined) {
+    io.reply(call, refusal);
     return;
   }
   const session = sessionFor(state, io, request, { user: request.user, from, account, database: '' });

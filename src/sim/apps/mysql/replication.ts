@@ -29,6 +29,8 @@ export interface Replication {
   /** Pending requests of replicas for the next change. */
   readonly waiting: CallId[];
   problem: string;
+  /** The next copy is the first since `START REPLICA`. */
+  isFirstCopy?: boolean;
 }
 
 interface CopyRequest {
@@ -69,6 +71,7 @@ export function replicate(run: ServerRun<MysqlState>, { action, settings }: Para
     };
     io.writeFile(`${directory}/${FILE}`, JSON.stringify(replication.source));
   } else if (action === 'start') {
+    replication.isFirstCopy = true;
     replication.isRunning = true;
     requestChanges(run, -1);
   } else {
@@ -163,6 +166,10 @@ export function onSourceReply(
     databases: new Map(databases.map(([name, database]) => [name, { ...database, tables: new Map(database.tables) }])),
     users: new Map(users),
   };
+  for (const { name, tables } of replication.isFirstCopy ? state.store.databases.values() : [])
+    if ([...tables.keys()].some((table) => !store.databases.get(name)?.tables.has(table)))
+      io.log(`not simulated: a replica keeps no tables of its own, so those of ${name} are lost`);
+  replication.isFirstCopy = false;
   saveStore(io, state, store);
   state.store = store;
   sendChanges(run);

@@ -37,6 +37,7 @@ export interface Target {
   readonly database: string;
   /** `connect_timeout` in seconds, as it was given. */
   readonly connectTimeout?: string | undefined;
+  readonly tlsMode?: string | undefined;
 }
 
 /** Directory of the server's socket. Bitnami's images use PostgreSQL's default. */
@@ -74,6 +75,7 @@ export function targetOf(run: ContainerRun, options: ClientOptions, named: strin
       env('PGDATABASE') ??
       who,
     connectTimeout: pairs.get('connect_timeout') ?? env('PGCONNECT_TIMEOUT'),
+    tlsMode: pairs.get('sslmode') ?? env('PGSSLMODE'),
   };
 }
 
@@ -106,6 +108,7 @@ export function sendToPostgres(
       statements,
       isForced,
       isLocal: isSocket,
+      tlsMode: target.tlsMode,
     } satisfies DatabaseRequest,
   };
   if (!/^\s*[+-]?\d{1,9}\s*$/.test(connectTimeout))

@@ -67,7 +67,10 @@ export const pgDump: ContainerTool<State> = {
         const head = `--\n-- PostgreSQL database dump\n--\n\n-- Dumped from database version ${version}\n-- Dumped by pg_dump version ${postgresVersion(run)}\n\n`;
         write(run, `${head}SET client_encoding = 'UTF8';\n\n`);
         state.question = sendToPostgres(run, target, {
-          statements: state.tables.flatMap((table) => [`\\d ${table}`, `SELECT * FROM "${table}"`]),
+          statements: [
+            ...state.tables.flatMap((table) => [`\\d ${table}`, `SELECT * FROM "${table}"`]),
+            'SELECT sequencename, last_value FROM pg_sequences',
+          ],
         });
         continue;
       }
@@ -78,7 +81,7 @@ export const pgDump: ContainerTool<State> = {
       }));
       if (state.hasTables) for (const { table, shape } of parts) write(run, createText(table, shape));
       if (state.hasRows) for (const { table, shape, rows } of parts) write(run, insertText(table, shape, rows));
-      if (state.hasRows) for (const { table, shape, rows } of parts) write(run, sequenceText(table, shape, rows));
+      if (state.hasRows) write(run, sequenceText(rowsOf(answers[parts.length * 2])));
       // Constraints come last, so that tables can be restored in any order.
       if (state.hasTables) for (const { table, shape } of parts) write(run, keyText(table, shape, false));
       if (state.hasTables) for (const { table, shape } of parts) write(run, keyText(table, shape, true));
@@ -120,13 +123,10 @@ function insertText(table: string, shape: StatementAnswer | undefined, rows: Row
 }
 
 /** Without these statements, a restored table would give its next row an id that is in use. */
-function sequenceText(table: string, shape: StatementAnswer | undefined, rows: Rows): string {
-  const lines = rowsOf(shape).map(([name, , , , fallback], index) => {
-    const last = rows.reduce((most, row) => Math.max(most, Number(row[index])), 0);
-    if (!/^(nextval\(|generated)/.test(fallback ?? '')) return '';
-    return `SELECT pg_catalog.setval('public.${table}_${name}_seq', ${Math.max(1, last)}, ${last > 0});\n\n\n`;
-  });
-  return lines.join('');
+function sequenceText(sequences: Rows): string {
+  return sequences
+    .map(([name, last]) => `SELECT pg_catalog.setval('public.${name}', ${last ?? 1}, ${last !== null});\n\n\n`)
+    .join('');
 }
 
 /** Builds ALTER TABLE statements from the lists of indexes and constraints that `\d` prints below the columns. */

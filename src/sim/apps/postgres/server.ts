@@ -18,9 +18,8 @@ import {
   variableOf,
 } from '../shared/databases/entrypoint.ts';
 import { heldCount, isPoolRequest, tellLosses } from '../shared/databases/held-connections.ts';
-import type { DatabaseRequest, StatementAnswer } from '../shared/databases/protocol.ts';
+import type { StatementAnswer } from '../shared/databases/protocol.ts';
 import {
-  connectionsBeside,
   type DatabaseServer,
   newSession,
   openPool,
@@ -34,8 +33,9 @@ import { end, type IncomingRequest, print, type Server, type ServerRun } from '.
 import { newPostgresStore } from '../sql/new-store.ts';
 import type { Session } from '../sql/session.ts';
 import { POSTGRES_SETTINGS } from '../sql/settings.ts';
-import { limitsOf, loadSettings, reserveProblem, settingsInArguments, writeAutoFile } from './config.ts';
+import { isOnlyLocal, loadSettings, reserveProblem, settingsInArguments, writeAutoFile } from './config.ts';
 import { authenticationFile, postgresContent, postgresProblems, reportContent } from './content.ts';
+import { isFromClient, limitFor, refusalOf } from './login.ts';
 
 interface PostgresState extends DatabaseServer {
   /** `temporary`: initializes new data and listens on the socket only. */
@@ -55,8 +55,6 @@ export const postgresServer: Server<PostgresState> = {
       '18.6';
     const settings = new Map(Object.entries({ ...POSTGRES_SETTINGS, server_version: version }));
     for (const [name, value] of settingsInArguments(args)) settings.set(name, value);
-    const port = args[args.indexOf('-p') + 1];
-    if (args.includes('-p') && port !== undefined) settings.set('port', port);
     return {
       facts: {
         dialect: 'postgres',
@@ -239,7 +237,7 @@ const socketOf = (run: PostgresRun) => `${isBitnami(run) ? '/tmp' : '/var/run/po
 /** Starts to listen. The temporary server, which initializes new data, is reachable only within the pod. */
 function open(run: PostgresRun, isTemporary: boolean): boolean {
   const { io, state } = run;
-  const wrongValue = loadSettings(run, 'start');
+  const wrongValue = loadSettings(run, isTemporary ? 'setup' : 'start');
   if (wrongValue !== undefined) serverLog(run, 'FATAL', wrongValue);
   const problem = wrongValue === undefined ? reserveProblem(state) : '';
   if (problem !== undefined) {
@@ -251,7 +249,7 @@ function open(run: PostgresRun, isTemporary: boolean): boolean {
     'LOG',
     `starting PostgreSQL ${state.facts.version} (Debian ${state.facts.version}-1.pgdg13+1) on x86_64-pc-linux-gnu, compiled by gcc (Debian 14.2.0-19) 14.2.0, 64-bit`,
   );
-  if (!io.listen(portOf(run), isTemporary ? { ip: '127.0.0.1' } : {})) {
+  if (!io.listen(portOf(run), isTemporary || isOnlyLocal(state) ? { ip: '127.0.0.1' } : {})) {
     serverLog(run, 'LOG', `could not bind IPv4 address "0.0.0.0": Address already in use`);
     serverLog(run, 'FATAL', 'could not create any TCP/IP sockets');
     io.exit(1);
@@ -263,8 +261,9 @@ function open(run: PostgresRun, isTemporary: boolean): boolean {
     return false;
   }
   if (!isTemporary) {
-    serverLog(run, 'LOG', `listening on IPv4 address "0.0.0.0", port ${portOf(run)}`);
-    serverLog(run, 'LOG', `listening on IPv6 address "::", port ${portOf(run)}`);
+    const [four, six] = isOnlyLocal(state) ? ['127.0.0.1', '::1'] : ['0.0.0.0', '::'];
+    serverLog(run, 'LOG', `listening on IPv4 address "${four}", port ${portOf(run)}`);
+    serverLog(run, 'LOG', `listening on IPv6 address "${six}", port ${portOf(run)}`);
   }
   serverLog(run, 'LOG', `listening on Unix socket "${socketOf(run)}"`);
   serverLog(run, 'LOG', 'database system is ready to accept connections');
@@ -394,19 +393,6 @@ function serve(run: PostgresRun): void {
   if (open(run, false)) state.stage = 'serving';
 }
 
-/** Whether `pg_hba.conf` allows a client to connect without a password. */
-function isTrusted({ io, state }: PostgresRun, isLocal: boolean, fromIp: string): boolean {
-  for (const line of (io.readFile(`${state.directory}/pg_hba.conf`) ?? '').split('\n')) {
-    const words = line.replace(/#.*/, '').trim().split(/\s+/);
-    const [kind, , , address = ''] = words;
-    if (kind === 'local' && isLocal) return words[3] === 'trust';
-    if (kind !== 'host' || isLocal) continue;
-    if (address === 'all' || address === '0.0.0.0/0' || (address === '127.0.0.1/32' && fromIp === '127.0.0.1'))
-      return words[4] === 'trust';
-  }
-  return false;
-}
-
 const TERMINATED = 'terminating connection due to administrator command';
 
 function onRequest(run: PostgresRun, { call, fromIp, body }: IncomingRequest): void {
@@ -420,8 +406,8 @@ function onRequest(run: PostgresRun, { call, fromIp, body }: IncomingRequest): v
   }
   const refusal = refusalOf(run, request, fromIp);
   if (refusal !== undefined) {
-    if (refusal !== NO_PASSWORD) serverLog(run, 'FATAL', refusal, state.nextConnection++);
-    io.reply(call, refuse(0, '', refusal === NO_PASSWORD ? refusal : `FATAL:  ${refusal}`));
+    if (!isFromClient(refusal)) serverLog(run, 'FATAL', refusal, state.nextConnection++);
+    io.reply(call, refuse(0, '', isFromClient(refusal) ? refusal : `FATAL:  ${refusal}`));
     return;
   }
   const session = sessionFor(state, io, request, {
@@ -440,36 +426,6 @@ function onRequest(run: PostgresRun, { call, fromIp, body }: IncomingRequest): v
       logError(run, session.id, answer, request.statements[index] ?? '');
   finishAdministration(run, session);
   replyTo(io, call, session, request, reply);
-}
-
-/** The client reports this itself, so the server logs nothing. */
-const NO_PASSWORD = 'fe_sendauth: no password supplied';
-
-/** The last connections are reserved for superusers. */
-function limitFor(state: PostgresState, user: string): number {
-  const { most, reserved } = limitsOf(state);
-  return state.store.users.get(`${user}@%`)?.attributes.includes('SUPERUSER') === true ? most : most - reserved;
-}
-
-/** @source postgres src/backend/utils/init/postinit.c */
-function refusalOf(run: PostgresRun, request: DatabaseRequest, fromIp: string): string | undefined {
-  const { io, state, me } = run;
-  const { user, password, database, isLocal } = request;
-  const known = state.store.users.get(`${user}@%`);
-  const { most, idleMs } = limitsOf(state);
-  const others = connectionsBeside(state, io, request, idleMs);
-  if (others >= most) return 'sorry, too many clients already';
-  if (!isTrusted(run, isLocal, fromIp === me.env['POD_IP'] ? '127.0.0.1' : fromIp)) {
-    if (password === undefined) return NO_PASSWORD;
-    if (known === undefined || known.password === '' || known.password !== password)
-      return `password authentication failed for user "${user}"`;
-  } else if (known === undefined) return `role "${user}" does not exist`;
-  if (!known.attributes.includes('LOGIN')) return `role "${user}" is not permitted to log in`;
-  if (others >= limitFor(state, user)) {
-    const isOld = Number.parseInt(state.facts.version, 10) < 16;
-    return `remaining connection slots are reserved for ${isOld ? 'non-replication superuser connections' : 'roles with the SUPERUSER attribute'}`;
-  }
-  return state.store.databases.has(database) ? undefined : `database "${database}" does not exist`;
 }
 
 /** What ALTER SYSTEM, `pg_reload_conf` and `pg_terminate_backend` have left for the server to do. */

@@ -7,6 +7,7 @@ import { hostsEntry, isIpv4 } from '../../lib/network/resolver.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import type { ContainerProcessConfig } from '../../linux/container/container-process.ts';
 import { containerFiles } from '../shared/container-files.ts';
+import { mimeTypeOf } from '../shared/mime-types.ts';
 import { end, print } from '../shared/script-output.ts';
 import { type IncomingRequest, isHttpRequest, isProbe } from '../shared/server.ts';
 import type { Script } from './run.ts';
@@ -78,7 +79,8 @@ function responseTo(me: HttpServer, io: Io, { method, path: url }: AppRequest): 
     return { status: 301, headers: { Location: `${path}/${url.slice(path.length)}` }, body: '' };
   if (files.isForbidden(file)) return notFound;
   const content = io.readFile(file);
-  if (content !== undefined) return page(200, content);
+  if (content !== undefined)
+    return { status: 200, headers: { 'Content-Type': mimeTypeOf(file) ?? 'application/octet-stream' }, body: content };
   return isDirectory && files.stat(place)?.kind === 'directory'
     ? page(200, listing(path, place, io.listFiles(place)))
     : notFound;

@@ -4,6 +4,7 @@ import { bounded, MAX_DEPTH, notSimulated, raise, textOf, typeOf, type Value } f
 /** What a script gets from its process. */
 export interface Outside {
   print(text: string, isError: boolean): void;
+  flush?(): void;
   random(): number;
   wallMs(): number;
 }
@@ -36,6 +37,8 @@ export function callLibrary(name: string, args: readonly Value[], outside: Outsi
     case 'round':
       return Number(Number(first).toFixed(Math.min(Math.max(Number(second), 0), 20)));
     case 'sys.stdout.flush':
+      outside.flush?.();
+      return null;
     case 'sys.stderr.flush':
       return null;
     case 'str.upper':

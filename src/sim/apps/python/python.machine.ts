@@ -24,6 +24,8 @@ interface PythonMemory {
   readonly script: Script;
   /** The unfinished last line of output. */
   partial: string;
+  /** Output that Python has not written yet. It is lost if the process is killed. */
+  buffered: string;
   /** Directory that the web server serves. */
   root: string;
 }
@@ -61,13 +63,16 @@ export const pythonProgram: Program = {
       args: args.slice(args.indexOf('-c') < 0 ? 0 : args.indexOf('-c')),
     },
     partial: '',
+    buffered: '',
     root: '/',
   }),
 };
 
+const SWITCHES = /^-[uBEsSOI]+$/;
+
 function begin(me: PythonMemory, io: Io): void {
   const { args, config } = me;
-  const [first = '', ...rest] = args.filter((arg) => !/^-[uBEsSOI]+$/.test(arg));
+  const [first = '', ...rest] = args.filter((arg) => !SWITCHES.test(arg));
   if (first === '--version' || first === '-V') end(me, io, 0, `Python ${me.version}\n`, false);
   else if (first === '-c') start(me, io, rest[0] ?? '');
   else if (first === '-m' && rest[0] === 'http.server') startHttpServer(me, io, rest.slice(1));
@@ -95,12 +100,30 @@ function missing({ what, line }: { readonly what: string; readonly line: number 
   return `not simulated: ${what}, in line ${line} of this script\n`;
 }
 
+const BUFFER_BYTES = 8_192;
+
+/** Unless its output is a terminal, Python collects it. That is why a script that goes on running may have an empty log. */
+function write(me: PythonMemory, io: Io, text: string): void {
+  const { args, config, script } = me;
+  const isUnbuffered =
+    args.some((arg) => SWITCHES.test(arg) && arg.includes('u')) || Boolean(script.env['PYTHONUNBUFFERED']);
+  me.buffered += text;
+  if (isUnbuffered || config?.terminal !== undefined || me.buffered.length >= BUFFER_BYTES) flush(me, io);
+}
+
+function flush(me: PythonMemory, io: Io): void {
+  if (me.buffered !== '') print(me, io, me.buffered, false);
+  me.buffered = '';
+}
+
 function run(me: PythonMemory, io: Io): void {
   const outcome = runPython(me.script, {
-    print: (text, isError) => print(me, io, text, isError),
+    print: (text, isError) => (isError ? print(me, io, text, true) : write(me, io, text)),
+    flush: () => flush(me, io),
     random: () => io.random(),
     wallMs: () => io.wallMs(),
   });
+  if (outcome.kind === 'ends' || outcome.kind === 'not simulated') flush(me, io);
   io.spin(outcome.kind === 'goes on' ? 1 : 0);
   switch (outcome.kind) {
     case 'sleeps':

@@ -278,6 +278,7 @@ function call(script: Script, { of, args: given, named }: Extract<Expression, { 
         args.map(textOf).join(separator) + end,
         named['file'] !== undefined && pathOf(named['file']) === 'sys.stderr',
       );
+      if (named['flush'] !== undefined && value(named['flush'])) outside.flush?.();
       return null;
     }
     case 'sys.exit':

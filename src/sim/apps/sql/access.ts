@@ -4,6 +4,7 @@ import {
   deniedDatabase,
   deniedPrivilege,
   noDatabase,
+  notSimulated,
   postgresError,
   unknownDatabase,
   unknownTable,
@@ -100,6 +101,8 @@ export function findTable(
   const database = databaseOf(session, named);
   const table = isForeignSchema(session, named) ? undefined : database.tables.get(name);
   if (session.facts.dialect === 'mysql') requireTableAccess(session, database, name, '', privilege);
+  if (table === undefined && session.facts.dialect === 'postgres' && name.endsWith('_seq'))
+    throw notSimulated('a sequence as a table');
   if (table === undefined)
     throw unknownTable(database.name, isForeignSchema(session, named) ? `${named}.${name}` : name, at);
   requireTableAccess(session, database, name, table.owner, privilege);

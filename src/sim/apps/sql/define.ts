@@ -15,7 +15,7 @@ import {
 import type { Statement } from './parse/syntax.ts';
 import type { SqlResult } from './result.ts';
 import type { Session } from './session.ts';
-import { type User, userKey, withDatabase, withUser } from './store.ts';
+import { CONNECTION_LIMIT, type User, userKey, withDatabase, withUser } from './store.ts';
 import { OWN_DATABASES } from './system-tables.ts';
 
 type StatementOf<K extends Statement['kind']> = Extract<Statement, { kind: K }>;
@@ -96,8 +96,10 @@ export function alterUser(session: Session, { account: given, password, attribut
   const user = session.store.users.get(userKey(account));
   if (user === undefined) throw userMissing('ALTER USER', account.name, account.host);
   const taken = new Set(attributes.filter((word) => word.startsWith('NO')).map((word) => word.slice(2)));
+  const isLimit = (word: string) => word.startsWith(CONNECTION_LIMIT);
+  const kept = user.attributes.filter((word) => !(isLimit(word) && attributes.some(isLimit)));
   const all = new Set(
-    [...user.attributes, ...attributes].filter((word) => !taken.has(word) && word !== 'WITH' && !word.startsWith('NO')),
+    [...kept, ...attributes].filter((word) => !taken.has(word) && word !== 'WITH' && !word.startsWith('NO')),
   );
   session.store = withUser(session.store, { ...user, password: password ?? user.password, attributes: [...all] });
   return done('ALTER ROLE');

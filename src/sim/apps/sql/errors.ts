@@ -267,10 +267,13 @@ export const unknownFunction = (database: string, name: string, types: string, a
     at,
   );
 
+/** The real servers have hundreds of settings more. Nearly all of their names have an underscore. */
 export const unknownVariable = (name: string) =>
-  new SqlError(mysqlMessage(1193, 'HY000', `Unknown system variable '${name}'`), {
-    text: `unrecognized configuration parameter "${name}"`,
-  });
+  name.includes('_')
+    ? notSimulated(`the setting ${name}`)
+    : new SqlError(mysqlMessage(1193, 'HY000', `Unknown system variable '${name}'`), {
+        text: `unrecognized configuration parameter "${name}"`,
+      });
 
 export const userExists = (name: string, host: string) =>
   new SqlError(

@@ -25,6 +25,8 @@ export function set(session: Session, { name, scope, value }: SetStatement): Sql
   else if (dialect === 'mysql') setInMysql(session, key, scope, text);
   else if (CLIENT_SETTINGS.get(key)?.needsRestart === true)
     throw postgresError(`parameter "${key}" cannot be changed without restarting the server`);
+  else if (key === 'timezone' && !/^((etc\/)?utc|gmt|local)$/i.test(text ?? 'UTC'))
+    throw notSimulated('time zones other than UTC');
   return done('SET');
 }
 

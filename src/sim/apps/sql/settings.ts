@@ -15,6 +15,7 @@ export const MYSQL_SETTINGS: Readonly<Record<string, string>> = {
   lower_case_table_names: '0',
   max_allowed_packet: '67108864',
   max_connections: '151',
+  max_user_connections: '0',
   port: '3306',
   read_only: 'OFF',
   server_id: '1',
@@ -51,7 +52,7 @@ interface ClientSetting {
   readonly isDuration?: true;
 }
 
-/** PostgreSQL's settings about clients. Only these are read from its files. @source postgres src/backend/utils/misc/guc_tables.c */
+/** PostgreSQL's settings about clients. ALTER SYSTEM sets only these. @source postgres src/backend/utils/misc/guc_tables.c */
 export const CLIENT_SETTINGS: ReadonlyMap<string, ClientSetting> = new Map([
   ['max_connections', { least: 1, most: 262_143, needsRestart: true }],
   ['superuser_reserved_connections', { least: 0, most: 262_143, needsRestart: true }],

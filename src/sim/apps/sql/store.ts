@@ -32,6 +32,9 @@ export interface Grant {
   readonly table: string;
 }
 
+/** The beginning of a user's attribute that ends in the number of its connections. */
+export const CONNECTION_LIMIT = 'CONNECTION LIMIT ';
+
 export interface User {
   readonly name: string;
   readonly host: string;

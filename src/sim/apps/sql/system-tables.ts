@@ -142,6 +142,16 @@ const TABLES: Readonly<Record<string, (session: Session) => SystemTable>> = {
         owner,
       ]),
     ),
+  'postgres pg_catalog.pg_sequences': (session) =>
+    table(
+      'schemaname sequencename last_value',
+      [...(session.store.databases.get(session.database)?.tables.values() ?? [])].flatMap(
+        ({ name, columns, counter }) =>
+          columns
+            .filter(({ isCounted }) => isCounted)
+            .map((column) => ['public', `${name}_${column.name}_seq`, counter.next - 1 || null]),
+      ),
+    ),
   'postgres pg_catalog.pg_stat_activity': (session) =>
     table(
       'datname pid usename application_name client_addr backend_start state_change state query backend_type',

@@ -103,7 +103,7 @@ function sendRequest(run: ContainerRun, state: State, words: readonly string[]):
   if (name === 'quit' || name === 'close') return 0;
   const command = commandOf(words);
   if (command === undefined) {
-    write(run, `not simulated: zkCli.sh ${name}\n`, 2);
+    write(run, `not simulated: zkCli.sh ${words.join(' ')}\n`, 2);
     return state.isTyped ? undefined : 64;
   }
   state.asked = words;
@@ -120,7 +120,11 @@ function sendRequest(run: ContainerRun, state: State, words: readonly string[]):
 
 function commandOf([name, ...words]: readonly string[]): ZooRequest['command'] | undefined {
   const flags = words.filter((word) => /^-\w$/.test(word));
-  const [path = '/', data = ''] = words.filter((word) => !/^-\w$/.test(word));
+  const operands = words.filter((word) => !/^-\w$/.test(word));
+  const [path = '/', data = ''] = operands;
+  // Other flags and further operands ask for watches, ephemeral nodes, versions and access lists.
+  if (flags.some((flag) => flag !== '-s') || operands.length > (name === 'create' || name === 'set' ? 2 : 1))
+    return undefined;
   switch (name) {
     case 'create':
       return { k: 'create', path, data, isSequential: flags.includes('-s') };

@@ -19,6 +19,8 @@ export interface DatabaseRequest {
   readonly stays: boolean;
   /** Connected through the server's socket, not over TCP. */
   readonly isLocal: boolean;
+  /** `sslmode` or `--ssl-mode`, in lower case. */
+  readonly tlsMode?: string | undefined;
   readonly statements: readonly string[];
   /** Continue after an error. */
   readonly isForced: boolean;

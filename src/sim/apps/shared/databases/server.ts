@@ -5,10 +5,10 @@ import { MILLISECOND } from '../../../lib/units.ts';
 import { isSuperuser } from '../../sql/access.ts';
 import { listingsFor } from '../../sql/catalogue.ts';
 import { type ErrorReport, reportOf } from '../../sql/error-text.ts';
-import { fullDisk, SqlError } from '../../sql/errors.ts';
+import { fullDisk, notSimulated, SqlError } from '../../sql/errors.ts';
 import { type Replicate, runStatement } from '../../sql/run.ts';
 import { isInTransaction, type ServerFacts, type Session } from '../../sql/session.ts';
-import { mergeStores, type Store } from '../../sql/store.ts';
+import { CONNECTION_LIMIT, mergeStores, type Store, type User } from '../../sql/store.ts';
 import { saveStore } from './data-files.ts';
 import { dropEnded, heldCount, holdForPool, idsFrom, isPooled, isPoolRequest } from './held-connections.ts';
 import type { DatabaseReply, DatabaseRequest, RequestFields, StatementAnswer } from './protocol.ts';
@@ -119,6 +119,7 @@ function runOne(
     session.nowMs = io.wallMs();
     refresh(server, session);
     const result = runStatement(session, statement, replicate);
+    refuseChanges(session);
     // Other sessions see the changes of a transaction only after its commit.
     if (!isInTransaction(session)) commit(server, io, session);
     return result === undefined ? undefined : { k: 'result', result };
@@ -126,6 +127,15 @@ function runOne(
     if (!(error instanceof SqlError)) throw error;
     return { k: 'error', error: reportOf(error, dialect) };
   }
+}
+
+/** A replica's own changes would be lost with its next copy of the source. */
+function refuseChanges(session: Session): void {
+  const { replica, settings } = session.facts;
+  const isReplica = replica.get('Replica_SQL_Running') === 'Yes';
+  if (session.store === session.base || !(isReplica || settings.get('default_transaction_read_only') === 'on')) return;
+  session.store = session.base;
+  throw notSimulated(isReplica ? 'a change of the data of a running replica' : 'default_transaction_read_only');
 }
 
 export function commit(server: DatabaseServer, io: Io, session: Session): void {
@@ -146,9 +156,30 @@ export function connectionsBeside(server: DatabaseServer, io: Io, request: Datab
   return isPooled(request) || server.connections.has(request.connection) ? 0 : heldCount(server.facts.holders);
 }
 
-/** Gives a pool this many idle connections like that of the session. */
-export function openPool(server: DatabaseServer, io: Io, call: CallId, session: Session, count: number): void {
-  const { id, user, from, database } = session;
+/** The most connections that a user may have: its own limit, or MySQL's for every user. */
+export function ownLimitOf({ facts }: DatabaseServer, { attributes }: User): number {
+  const own = Number(attributes.find((word) => word.startsWith(CONNECTION_LIMIT))?.slice(CONNECTION_LIMIT.length));
+  if (facts.dialect === 'mysql')
+    return own || Number(facts.settings.get('max_user_connections')) || Number.POSITIVE_INFINITY;
+  return own >= 0 && !attributes.includes('SUPERUSER') ? own : Number.POSITIVE_INFINITY;
+}
+
+function freeFor(server: DatabaseServer, user: User | undefined): number {
+  const held = [...(server.facts.holders?.values() ?? [])].filter((holder) => holder.user === user?.name);
+  return user === undefined
+    ? Number.POSITIVE_INFINITY
+    : held.reduce((free, { ids }) => free - ids.length, ownLimitOf(server, user));
+}
+
+/** Whether a request needs a new connection, and its user may have no more. */
+export function isAtOwnLimit(server: DatabaseServer, request: DatabaseRequest, user: User): boolean {
+  return !isPooled(request) && !server.connections.has(request.connection) && freeFor(server, user) <= 0;
+}
+
+/** Gives a pool idle connections like that of the session, as many as its user may have. */
+export function openPool(server: DatabaseServer, io: Io, call: CallId, session: Session, wanted: number): void {
+  const { id, user, from, database, account } = session;
+  const count = Math.min(wanted, freeFor(server, server.store.users.get(account)));
   const ids = Object.freeze([id, ...idsFrom(server.nextConnection, count - 1)]);
   server.nextConnection += count - 1;
   server.facts.holders ??= new Map();

@@ -329,6 +329,8 @@ const ABSENT_GLOBALS: ReadonlySet<string> = new Set(
     'AbortController ArrayBuffer BigInt Buffer Error Infinity Intl Map NaN Promise Proxy RangeError Reflect RegExp Set Symbol SyntaxError',
     'TextDecoder TextEncoder TypeError URL URLSearchParams Uint8Array WeakMap WeakSet __dirname __filename atob btoa crypto decodeURI',
     'decodeURIComponent encodeURI encodeURIComponent eval fetch global globalThis isFinite performance queueMicrotask structuredClone',
+    // Those of mongosh.
+    'BinData Decimal128 EJSON Long Mongo NumberDecimal Timestamp UUID connect load sh',
   ].flatMap((names) => names.split(' ')),
 );
 

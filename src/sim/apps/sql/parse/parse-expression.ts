@@ -55,6 +55,8 @@ function* parseOperations(reader: Reader, least: number): Recursion<Expression> 
     }
     const isNegated = word === 'NOT' && /^(LIKE|ILIKE|IN|BETWEEN|REGEXP|RLIKE)$/i.test(reader.ahead(1).text);
     const operator = isNegated ? reader.ahead(1).text.toUpperCase() : word;
+    if (reader.sees('SIMILAR') || (word === 'NOT' && /^similar$/i.test(reader.ahead(1).text)))
+      throw notSimulated('SIMILAR TO');
     if (operator === 'IN' || operator === 'BETWEEN') {
       if (least > COMPARISON) return left;
       reader.next();

@@ -1,5 +1,6 @@
 /** Parses a statement. */
 import { notSimulated } from '../errors.ts';
+import { CONNECTION_LIMIT } from '../store.ts';
 import { parseExpression, parseItem, parseQuery, parseTableName } from './parse-expression.ts';
 import { parseAlter, parseColumns, parseIndex } from './parse-table.ts';
 import { Reader } from './reader.ts';
@@ -236,6 +237,9 @@ function createDatabase(reader: Reader): Statement {
     if (reader.accept('OWNER')) {
       reader.accept('=');
       owner = reader.name();
+    } else if (reader.accept('CONNECTION', 'LIMIT')) {
+      reader.accept('=');
+      if (!reader.accept('-')) throw notSimulated('CONNECTION LIMIT for a database');
     } else reader.next();
   }
   return { kind: 'create database', name, ifExists, owner };
@@ -261,8 +265,12 @@ function parseUser(reader: Reader, isNew: boolean, canLogIn: boolean): Statement
       else if (reader.accept('AS')) throw notSimulated('IDENTIFIED … AS');
     } else if (reader.accept('PASSWORD') && !reader.acceptAny('EXPIRE', 'HISTORY', 'REQUIRE', 'REUSE')) {
       password = reader.accept('NULL') ? '' : reader.literal();
-    } else if (!reader.isAtEnd()) attributes.push(reader.next().text.toUpperCase());
+    } else if (reader.acceptAny('CONNECTION LIMIT', 'MAX_USER_CONNECTIONS'))
+      attributes.push(`${CONNECTION_LIMIT}${reader.accept('-') ? '-' : ''}${reader.next().text}`);
+    else if (!reader.isAtEnd()) attributes.push(reader.next().text.toUpperCase());
   }
+  const barrier = attributes.find((word) => /^(VALID|LOCK|X509|ISSUER|SUBJECT|MAX_\w+_PER_HOUR)$/.test(word));
+  if (barrier !== undefined && !attributes.includes('INFINITY')) throw notSimulated(`${barrier} for a user`);
   return { kind: 'user', isNew, account, password, attributes, ifExists };
 }
 
