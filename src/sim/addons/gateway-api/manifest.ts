@@ -3,6 +3,16 @@
  * @source kubernetes-sigs/gateway-api config/crd/standard
  */
 import type { KubeObject } from '../../k8s/api/types.ts';
+import {
+  FILTER_FIELDS,
+  FILTER_RULES,
+  FILTERS_RULES,
+  LISTENER_RULES,
+  LISTENERS_RULES,
+  PATH_CHANGE_RULES,
+  PATH_RULES,
+  replacesOnePrefix,
+} from './rules.ts';
 
 const GROUP = 'gateway.networking.k8s.io';
 const text = { type: 'string' };
@@ -15,13 +25,18 @@ const object = (properties: object, required: readonly string[] = []) => ({
   ...(required.length > 0 && { required }),
 });
 const standard = (schema: object, value: unknown) => ({ ...schema, default: value });
-const withValidation = (schema: object, rule: string, message: string) => ({
+/** @param rules  message → CEL rule */
+const withRules = (schema: object, rules: Readonly<Record<string, string>>) => ({
   ...schema,
-  'x-kubernetes-validations': [{ message, rule }],
+  'x-kubernetes-validations': Object.entries(rules).map(([message, rule]) => ({ message, rule })),
 });
+const withValidation = (schema: object, rule: string, message: string) => withRules(schema, { [message]: rule });
 const fixed = (schema: object) => withValidation(schema, 'self == oldSelf', 'Value is immutable');
 const choice = (...values: string[]) => ({ ...text, enum: values });
 
+const LABELS = '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*';
+const dnsName = { ...text, maxLength: 253, pattern: `^${LABELS}$` };
+const hostname = { ...text, maxLength: 253, pattern: `^(\\*\\.)?${LABELS}$` };
 const port = { ...number, minimum: 1, maximum: 65_535 };
 const reference = { group: text, kind: text, name: text, namespace: text };
 const backend = object(
@@ -43,10 +58,10 @@ const selector = object({ matchLabels: { type: 'object', additionalProperties: t
 
 const listener = object(
   {
-    name: text,
-    hostname: text,
+    name: dnsName,
+    hostname,
     port,
-    protocol: text,
+    protocol: { ...text, maxLength: 255 },
     tls: object({
       mode: standard(choice('Terminate', 'Passthrough'), 'Terminate'),
       certificateRefs: list(
@@ -67,11 +82,11 @@ const listener = object(
   ['name', 'port', 'protocol'],
 );
 
-const PLAIN_LACKS_TLS = "!has(self.tls) || !(self.protocol in ['HTTP', 'TCP', 'UDP'])";
-
-const pathChange = object(
-  { type: choice('ReplaceFullPath', 'ReplacePrefixMatch'), replaceFullPath: text, replacePrefixMatch: text },
-  ['type'],
+const pathChange = withRules(
+  object({ type: choice('ReplaceFullPath', 'ReplacePrefixMatch'), replaceFullPath: text, replacePrefixMatch: text }, [
+    'type',
+  ]),
+  PATH_CHANGE_RULES,
 );
 const named = list(object({ name: text, value: text }, ['name', 'value']));
 const headers = object({ set: named, add: named, remove: list(text) });
@@ -80,15 +95,7 @@ const matches = list(
 );
 const filter = object(
   {
-    type: choice(
-      'RequestHeaderModifier',
-      'ResponseHeaderModifier',
-      'RequestMirror',
-      'RequestRedirect',
-      'URLRewrite',
-      'ExtensionRef',
-      'CORS',
-    ),
+    type: choice(...Object.keys(FILTER_FIELDS)),
     requestHeaderModifier: headers,
     responseHeaderModifier: headers,
     requestMirror: any,
@@ -110,23 +117,29 @@ const ANY_PATH = { type: 'PathPrefix', value: '/' };
 const rule = object({
   name: text,
   matches: standard(
-    list(
-      object({
-        path: standard(
-          object({
-            type: standard(choice('Exact', 'PathPrefix', 'RegularExpression'), 'PathPrefix'),
-            value: standard(text, '/'),
-          }),
-          ANY_PATH,
-        ),
-        headers: matches,
-        queryParams: matches,
-        method: choice('GET', 'HEAD', 'POST', 'PUT', 'DELETE', 'CONNECT', 'OPTIONS', 'TRACE', 'PATCH'),
-      }),
-    ),
+    {
+      maxItems: 64,
+      ...list(
+        object({
+          path: standard(
+            withRules(
+              object({
+                type: standard(choice('Exact', 'PathPrefix', 'RegularExpression'), 'PathPrefix'),
+                value: standard({ ...text, maxLength: 1_024 }, '/'),
+              }),
+              PATH_RULES,
+            ),
+            ANY_PATH,
+          ),
+          headers: matches,
+          queryParams: matches,
+          method: choice('GET', 'HEAD', 'POST', 'PUT', 'DELETE', 'CONNECT', 'OPTIONS', 'TRACE', 'PATCH'),
+        }),
+      ),
+    },
     [{ path: ANY_PATH }],
   ),
-  filters: { ...list(filter), maxItems: 16 },
+  filters: withRules({ ...list(withRules(filter, FILTER_RULES)), maxItems: 16 }, FILTERS_RULES),
   backendRefs: { ...list(withValidation(backend, NAMES_PORT, 'Must have port for Service reference')), maxItems: 16 },
   timeouts: any,
 });
@@ -135,7 +148,7 @@ const REDIRECTS_OR_FORWARDS =
 const route = (rules: object) =>
   object({
     parentRefs: list(parent),
-    hostnames: list(text),
+    hostnames: list(hostname),
     rules: standard({ ...list(rules), maxItems: 16 }, [{ matches: [{ path: ANY_PATH }] }]),
   });
 
@@ -175,7 +188,11 @@ export function gatewayApiObjects(version: string): KubeObject[] {
   const tls = withValidation(any, 'false', 'not simulated: certificates of clients, and for backends');
   const addresses = list(object({ type: standard(text, 'IPAddress'), value: text }));
   return [
-    make('BackendTLSPolicy', 'backendtlspolicies', any, [AGE], { versions: ['v1'], shortName: 'btlspolicy' }),
+    make('BackendTLSPolicy', 'backendtlspolicies', any, [AGE], {
+      versions: ['v1'],
+      shortName: 'btlspolicy',
+      isIdle: true,
+    }),
     make(
       'GatewayClass',
       'gatewayclasses',
@@ -189,16 +206,7 @@ export function gatewayApiObjects(version: string): KubeObject[] {
       object(
         {
           gatewayClassName: text,
-          listeners: {
-            ...list(
-              withValidation(
-                listener,
-                PLAIN_LACKS_TLS,
-                "tls must not be specified for protocols ['HTTP', 'TCP', 'UDP']",
-              ),
-            ),
-            maxItems: 64,
-          },
+          listeners: withRules({ ...list(withRules(listener, LISTENER_RULES)), maxItems: 64 }, LISTENERS_RULES),
           addresses,
           infrastructure: any,
           allowedListeners: any,
@@ -219,11 +227,11 @@ export function gatewayApiObjects(version: string): KubeObject[] {
       'HTTPRoute',
       'httproutes',
       route(
-        withValidation(
-          rule,
-          REDIRECTS_OR_FORWARDS,
-          'RequestRedirect filter must not be used together with backendRefs',
-        ),
+        withRules(rule, {
+          'RequestRedirect filter must not be used together with backendRefs': REDIRECTS_OR_FORWARDS,
+          ...replacesOnePrefix('RequestRedirect'),
+          ...replacesOnePrefix('URLRewrite'),
+        }),
       ),
       [HOSTS, AGE],
     ),

@@ -3,7 +3,7 @@
 import type { Ingress, StringMap } from '../../k8s/api/types.ts';
 import type { AppResponse } from '../../lib/network/http.ts';
 import { admissionAnswer } from '../shared/admission-answer.ts';
-import { PREFIX } from './annotations.ts';
+import { PREFIX, rangesProblem } from './annotations.ts';
 
 const PLAIN_PATH = /^\/[\w./-]*$/;
 
@@ -16,7 +16,7 @@ export function ingressProblem(ingress: Ingress, others: readonly Ingress[], set
   const wrong = settings['strict-validate-path-type'] === 'false' ? [] : pathProblems(ingress);
   return wrong.length > 0
     ? `ingress contains invalid paths: ${wrong.join('\n')}`
-    : duplicateRouteProblem(ingress, others);
+    : (rangesProblem(ingress) ?? duplicateRouteProblem(ingress, others));
 }
 
 /** Only `ImplementationSpecific` paths may be regular expressions. @source internal/ingress/inspector/inspector.go */

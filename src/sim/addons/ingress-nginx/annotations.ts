@@ -69,14 +69,12 @@ export interface RateLimit {
   readonly burst: number;
 }
 
-/** Annotations that a client would notice, but that are not simulated. */
-const NOT_SIMULATED =
-  /^(ssl-passthrough|mirror-target|upstream-hash-by|limit-connections|enable-modsecurity|proxy-redirect-from|proxy-cookie-\w+|\w+-snippet)$/;
+const RANGES = ['whitelist-source-range', 'allowlist-source-range', 'denylist-source-range'];
 
-export function unsimulatedAnnotations({ metadata }: Ingress): string[] {
-  return Object.keys(metadata.annotations ?? {})
-    .filter((name) => name.startsWith(PREFIX) && NOT_SIMULATED.test(name.slice(PREFIX.length)))
-    .map((name) => `not simulated: the annotation ${name} has no effect`);
+/** With a list of addresses that cannot be read, nobody gets in. @source internal/ingress/annotations/ipallowlist/main.go */
+export function rangesProblem({ metadata }: Ingress): string | undefined {
+  const name = RANGES.find((each) => listOf(metadata.annotations?.[PREFIX + each]).some((range) => !cidrOf(range)));
+  return name && `annotation ${PREFIX}${name} contains invalid value`;
 }
 
 export function rulesOf({ metadata }: Ingress, settings: StringMap): Rules {

@@ -6,6 +6,7 @@ import { contains, type Ip, parseIp } from '../../lib/address.ts';
 import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { withinPatternLimits } from '../../lib/regex/limit.ts';
 import { lowerCaseHeaders } from '../shared/http.ts';
+import { refusal } from '../shared/unsimulated.ts';
 import type { Cors } from './annotations.ts';
 import { refusalOf } from './authentication.ts';
 import type { Location, Server, Upstream } from './configuration.ts';
@@ -20,6 +21,8 @@ export interface IncomingRequest {
   /** For rate limits: Ingress and client → its requests above the rate. */
   readonly excess: Map<string, Excess>;
   random(): number;
+  /** A setting that is not simulated, and that would change a request for this location. */
+  unsimulatedAt?(server: Server, location: Location): string | undefined;
 }
 
 export interface Excess {
@@ -69,6 +72,8 @@ function answerAt(server: Server, location: Location, host: string, incoming: In
   const { rules } = location;
   const wantsHttps = rules.forcesHttps || (rules.redirectsToHttps && server.hasTls);
   if (!isSecure && wantsHttps) return redirect(308, `https://${host}${request.path.replace(/\/$/, '')}`);
+  const lacking = incoming.unsimulatedAt?.(server, location);
+  if (lacking !== undefined) return { kind: 'answers', response: refusal(lacking) };
   if (rules.redirect !== undefined) return redirect(rules.redirect.status, rules.redirect.url);
   if (request.path === '/' && rules.appRoot !== '')
     return redirect(302, `http${isSecure ? 's' : ''}://${host}${rules.appRoot}`);
@@ -76,8 +81,8 @@ function answerAt(server: Server, location: Location, host: string, incoming: In
     return { kind: 'answers', response: { status: 204, body: '' } };
   if (exceedsRate(location, incoming)) return page(503);
   if (isForbidden(location, parseIp(fromIp))) return page(403);
-  const refusal = location.authentication && refusalOf(location.authentication, headers['authorization']);
-  if (refusal !== undefined) return { kind: 'answers', response: refusal };
+  const denial = location.authentication && refusalOf(location.authentication, headers['authorization']);
+  if (denial !== undefined) return { kind: 'answers', response: denial };
   if (rules.maxBodyBytes > 0 && (request.body?.length ?? 0) > rules.maxBodyBytes) return page(413);
   const upstream = chooseUpstream(location, headers, incoming.random);
   if (upstream === undefined) return page(404);

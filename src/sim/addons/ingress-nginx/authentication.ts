@@ -5,6 +5,7 @@ import type { Ingress, Secret } from '../../k8s/api/types.ts';
 import { OTHER_HASHES, userOf } from '../../lib/apache-password.ts';
 import { decodeBase64 } from '../../lib/base64.ts';
 import type { AppResponse } from '../../lib/network/http.ts';
+import { refusal } from '../shared/unsimulated.ts';
 import { PREFIX } from './annotations.ts';
 
 /** Tagged by `k`, because saved sessions contain it. */
@@ -19,8 +20,6 @@ export function authenticationOf(
   secrets: ReadonlyMap<string, Secret>,
 ): Authentication | undefined {
   const own = (name: string) => metadata.annotations?.[PREFIX + name];
-  const other = ['auth-url', 'auth-tls-secret'].find((name) => own(name) !== undefined);
-  if (other !== undefined) return { k: 'absent', what: `the annotation ${other}` };
   if (own('auth-type') === undefined) return undefined;
   if (own('auth-type') !== 'basic') return { k: 'absent', what: 'auth-type other than basic' };
   const name = own('auth-secret') ?? '';
@@ -40,8 +39,7 @@ export function authenticationOf(
 export function refusalOf(wanted: Authentication, header: string | undefined): AppResponse | undefined {
   if (wanted.k === 'denied') return nginxPage(503, 'nginx');
   const user = wanted.k === 'basic' ? userOf(header, wanted.users) : undefined;
-  if (wanted.k === 'absent' || user === undefined)
-    return { status: 501, body: `not simulated: ${wanted.k === 'absent' ? wanted.what : OTHER_HASHES}\n` };
+  if (wanted.k === 'absent' || user === undefined) return refusal(wanted.k === 'absent' ? wanted.what : OTHER_HASHES);
   if (user !== false) return undefined;
   const page = nginxPage(401, 'nginx');
   return { ...page, headers: { ...page.headers, 'WWW-Authenticate': `Basic realm="${wanted.realm}"` } };

@@ -17,7 +17,7 @@ import { type Caches, indexed } from '../../k8s/client/informer.ts';
 import { nameProblem, parseCertificates } from '../../lib/certificates/certificate.ts';
 import { portOf, readyAddresses } from '../shared/service-endpoints.ts';
 import { type KeyPair, keyPairOf } from '../shared/tls-secret.ts';
-import { type Canary, listOf, PREFIX, type Rules, rulesOf } from './annotations.ts';
+import { type Canary, listOf, PREFIX, type Rules, rangesProblem, rulesOf } from './annotations.ts';
 import { type Authentication, authenticationOf } from './authentication.ts';
 
 export type Watched = {
@@ -102,7 +102,9 @@ export function configure(
     const rules = rulesOf(ingress, settings);
     const annotation = (name: string) => ingress.metadata.annotations?.[PREFIX + name];
     const custom = annotation('custom-headers');
-    const refusal = custom === undefined ? undefined : headersProblem(custom, headersIn(custom), settings);
+    const refusal =
+      rangesProblem(ingress) ??
+      (custom === undefined ? undefined : headersProblem(custom, headersIn(custom), settings));
     const authentication: Authentication | undefined =
       refusal === undefined ? authenticationOf(ingress, caches.secrets.objects) : { k: 'denied', error: refusal };
     const standIn = annotation('default-backend');

@@ -35,11 +35,13 @@ import {
 import { type ContextArgs, clientEvent, exitCleanly, type HttpEvent } from '../shared/program.ts';
 import { selfSigned } from '../shared/self-signed.ts';
 import { serviceOfSlice } from '../shared/service-endpoints.ts';
+import { reportLimit } from '../shared/unsimulated.ts';
 import { configure, type Server, type Watched } from './configuration.ts';
 import { type ClassResult, ingressClassOf } from './ingress-class.ts';
 import { newMetrics, nginxMetrics } from './metrics.ts';
 import { type Options, readOptions } from './options.ts';
 import { type Forwarded, forwardAnswered, type HttpProxy, serveRequest } from './proxy.ts';
+import { noticeOf, unsimulatedAnnotations, unsimulatedKeys } from './unsimulated.ts';
 
 export interface IngressNginx extends HttpProxy {
   readonly args: readonly string[];
@@ -260,6 +262,7 @@ function sync({ context: { me, io } }: Args): void {
   me.syncedAt = io.now;
   const { servers, warnings } = configure(caches, ownIngresses(me), settingsOf(me), options.defaultBackend);
   for (const [source, message] of warnings) klog(io, 'W', source, message);
+  reportUnsimulated(me, io, options);
   const loaded = JSON.stringify(servers, (name, value) => (name === 'addresses' ? undefined : value));
   me.servers = servers;
   if (loaded === me.loaded) return;
@@ -269,6 +272,16 @@ function sync({ context: { me, io } }: Args): void {
   klog(io, 'I', 'controller.go:231', '"Backend successfully reloaded"');
   if (isFirst) klog(io, 'I', 'controller.go:243', '"Initial sync, sleeping for 1 second"');
   recordNormal(me, io, me.pod!, 'RELOAD', 'NGINX reload triggered due to a change in configuration');
+}
+
+function reportUnsimulated(me: IngressNginx, io: Io, options: Options): void {
+  for (const ingress of ownIngresses(me))
+    for (const setting of unsimulatedAnnotations(ingress)) reportLimit(io, ingress, noticeOf(setting));
+  // A ConfigMap has no generation by which the API server could see an edit.
+  const configMap = me.caches.configMaps.objects.get(options.configMap);
+  if (configMap === undefined) return;
+  io.endLimits(configMap.metadata.uid ?? '');
+  for (const setting of unsimulatedKeys(settingsOf(me))) reportLimit(io, configMap, noticeOf(setting));
 }
 
 function certificatesIn(loaded: string): string {

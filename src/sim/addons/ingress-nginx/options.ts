@@ -85,10 +85,16 @@ const FLAGS: FlagTable = {
 
 /** Flags that would change the behaviour; it warns about them. */
 const NOT_SIMULATED = [
+  'annotations-prefix',
   'default-ssl-certificate',
+  'disable-catch-all',
+  'disable-svc-external-name',
   'enable-ssl-passthrough',
+  'enable-topology-aware-routing',
+  'ingress-class-by-name',
   'tcp-services-configmap',
   'udp-services-configmap',
+  'watch-namespace-selector',
 ];
 
 export type OptionsResult =
@@ -99,7 +105,8 @@ export function readOptions(args: readonly string[]): OptionsResult {
   const parsed = parseFlags(FLAGS, args);
   if (!parsed.ok) return parsed;
   const { flags } = parsed;
-  const isAsked = (name: string) => flags.set.has(name) && flagText(flags, name) !== 'false';
+  const isAsked = (name: string) =>
+    flags.set.has(name) && !['false', FLAGS[name]?.default].includes(flagText(flags, name));
   const buckets = flagText(flags, 'time-buckets');
   const timeBuckets = readBuckets(buckets);
   if (timeBuckets === undefined) return { ok: false, error: `invalid argument "${buckets}" for "--time-buckets" flag` };

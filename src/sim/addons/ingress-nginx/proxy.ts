@@ -14,11 +14,12 @@ import { lowerCaseHeaders } from '../shared/http.ts';
 import { countedStatus } from '../shared/request-metrics.ts';
 import { type StickyCookie, stickTo, stuckTo } from '../shared/sticky-cookie.ts';
 import { ingressProblem, pathProblems, reviewResponse } from './admission.ts';
-import { CONNECT_TIMEOUT_MS, unsimulatedAnnotations } from './annotations.ts';
+import { CONNECT_TIMEOUT_MS } from './annotations.ts';
 import { addedHeaders, answerIngress, type Excess, type RoutingDecision } from './answer.ts';
-import type { Location, Server } from './configuration.ts';
+import { DEFAULT_HOST, type Location, type Server } from './configuration.ts';
 import { countAnswer, labelsOf, type Metrics } from './metrics.ts';
 import type { Options } from './options.ts';
+import { noticeOf, unsimulatedAnnotations, unsimulatedFor } from './unsimulated.ts';
 
 export interface HttpProxy {
   servers: readonly Server[];
@@ -100,6 +101,7 @@ export function serveRequest(me: HttpProxy, io: Io, event: RequestEvent<AppReque
     nowMs: io.wallMs(),
     excess: me.excess,
     random: () => io.random(),
+    unsimulatedAt: (server: Server, location: Location) => unsimulatedAt(proxy, server, location, request),
   };
   const outcome = answerIngress(me.servers, incoming);
   io.noteRoute(call, routeOf(outcome));
@@ -142,6 +144,19 @@ export function serveRequest(me: HttpProxy, io: Io, event: RequestEvent<AppReque
     headerBufferBytes,
     cookie,
   });
+}
+
+function unsimulatedAt(
+  { ingresses, settings }: ProxySettings,
+  server: Server,
+  location: Location,
+  request: AppRequest,
+): string | undefined {
+  const own =
+    location.upstream &&
+    ingresses.find(({ metadata }) => `${metadata.namespace}/${metadata.name}` === location.ingress);
+  const ofHost = ingresses.filter(({ spec }) => spec.rules?.some(({ host }) => (host || DEFAULT_HOST) === server.host));
+  return unsimulatedFor(own, ofHost, settings, lowerCaseHeaders(request.headers));
 }
 
 function routeOf({ location }: RoutingDecision): ChosenRoute {
@@ -256,8 +271,9 @@ function review(io: Io, { body = '' }: AppRequest, { ingresses, isOwn, settings 
   if (problem === undefined)
     klog(io, 'I', 'main.go:107', `"successfully validated configuration, accepting" ingress="${key}"`);
   else klog(io, 'E', 'main.go:96', `"invalid ingress configuration" err=${JSON.stringify(problem)} ingress="${key}"`);
+  const lacking = isOwn(object) && problem === undefined ? unsimulatedAnnotations(object) : [];
   return reviewResponse(uid, problem, [
     ...pathProblems(object),
-    ...(isOwn(object) && problem === undefined ? unsimulatedAnnotations(object) : []),
+    ...lacking.map((setting) => `not simulated: ${noticeOf(setting)}`),
   ]);
 }

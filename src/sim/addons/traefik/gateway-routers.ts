@@ -5,6 +5,7 @@
 import { matchesSelector, selectorOf } from '../../k8s/api/selector.ts';
 import type { EndpointSlice, KubeObject, Secret, Service } from '../../k8s/api/types.ts';
 import { type Caches, indexed } from '../../k8s/client/informer.ts';
+import { quoteRegex } from '../../lib/regex/quote.ts';
 import { readyAddresses } from '../shared/service-endpoints.ts';
 import { type KeyPair, keyPairOf } from '../shared/tls-secret.ts';
 import {
@@ -23,6 +24,8 @@ import type { Middleware } from './middlewares.ts';
 import type { EntryPoint } from './options.ts';
 import { middlewareName, type OwnResources } from './route-routers.ts';
 import { type Backend, type Filter, matchesHost, type Router } from './routers.ts';
+import type { Settings } from './settings.ts';
+import { unsimulatedScheme } from './unsimulated.ts';
 
 export type GatewayObjects = {
   services: Service;
@@ -284,7 +287,7 @@ function middlewaresOf(
   filters: readonly Filter[],
 ): readonly Middleware[] | string | undefined {
   const all: Middleware[] = [];
-  for (const { type, extensionRef: named, cors } of filters) {
+  for (const [position, { type, extensionRef: named, cors }] of filters.entries()) {
     if (
       type === 'RequestMirror' ||
       type === 'ExternalAuth' ||
@@ -301,16 +304,23 @@ function middlewaresOf(
     }
     const found = own.middlewares(named === undefined ? [] : [middlewareName(metadata.namespace ?? '', named)]);
     if (typeof found === 'string') return found;
-    all.push(...found);
-    if (cors === undefined) continue;
-    const settings = {
-      accessControlAllowOriginList: cors.allowOrigins,
-      accessControlAllowMethods: cors.allowMethods,
-      accessControlAllowHeaders: cors.allowHeaders,
-    };
-    all.push({ name: 'cors', type: 'headers', settings });
+    all.push(...found.map((middleware) => ({ ...middleware, position })));
+    if (cors !== undefined) all.push({ name: 'cors', type: 'headers', settings: corsSettings(cors), position });
   }
   return all;
+}
+
+/** As in Traefik 3.8, the first release that has this filter. */
+function corsSettings(cors: NonNullable<Filter['cors']>): Settings {
+  const patternOf = (origin: string) => `^${origin.split('*').map(quoteRegex).join('.*')}$`;
+  return {
+    accessControlAllowOriginListRegex: cors.allowOrigins?.map(patternOf),
+    accessControlAllowMethods: cors.allowMethods,
+    accessControlAllowHeaders: cors.allowHeaders,
+    accessControlExposeHeaders: cors.exposeHeaders,
+    accessControlAllowCredentials: cors.allowCredentials,
+    accessControlMaxAge: cors.maxAge,
+  };
 }
 
 function isOwnKind({ group, kind }: Reference, wanted: string): boolean {
@@ -342,6 +352,7 @@ function backendOf(caches: GatewayCaches, route: HttpRoute, reference: BackendRe
     weight: reference.weight ?? 1,
     addresses: port === undefined ? [] : readyAddresses(port, slices),
     isBroken,
+    lacks: port && unsimulatedScheme(port, port.appProtocol),
   };
 }
 

@@ -14,6 +14,7 @@ import type { Options } from './options.ts';
 import type { OwnResources } from './route-routers.ts';
 import type { Backend, PathMatch, Router } from './routers.ts';
 import { type CookieSettings, stickyCookie } from './sticky.ts';
+import { firstRefused, unsimulatedAnnotations, unsimulatedScheme } from './unsimulated.ts';
 
 export type IngressObjects = {
   services: Service;
@@ -26,6 +27,7 @@ type IngressCaches = Caches<IngressObjects>;
 
 const CONTROLLER = 'traefik.io/ingress-controller';
 const ANNOTATION = 'traefik.ingress.kubernetes.io/router.';
+const SCHEME = 'traefik.ingress.kubernetes.io/service.serversscheme';
 const STICKY = 'traefik.ingress.kubernetes.io/service.sticky.cookie';
 
 /** Without `ingressclass`, Traefik also serves Ingresses that have no class. */
@@ -60,7 +62,10 @@ export function ingressRouters(
       (list('middlewares') ?? []).map((each) => (each.includes('@') ? each : `${each}@kubernetes`)),
     );
     const [middlewares, problem] = typeof found === 'string' ? [[], found] : [found, ''];
-    const isTls = annotations[`${ANNOTATION}tls`] === 'true';
+    const isTls =
+      annotations[`${ANNOTATION}tls`] === 'true' ||
+      Object.keys(annotations).some((key) => key.startsWith(`${ANNOTATION}tls.`));
+    const lacks = firstRefused(unsimulatedAnnotations(annotations).filter((each) => each.startsWith('router.')));
     const add = (host: string, type: PathMatch['type'], value: string, from: IngressBackend) => {
       const backend = serviceBackend(caches, namespace, from, (error) =>
         warn(
@@ -87,6 +92,7 @@ export function ingressRouters(
           problem,
           priority: Number(annotations[`${ANNOTATION}priority`]) || undefined,
           backends: [backend],
+          lacks,
         });
       }
     };
@@ -125,8 +131,11 @@ function serviceBackend(
   }
   const addresses = readyAddresses(port, indexed(slices, 'byService', key));
   const name = `${namespace}-${wanted?.name}-${port.port}`;
-  const sticky = stickyCookie(cookieSettings(service?.metadata.annotations), name);
-  return { name, weight: 1, addresses, isBroken: false, sticky };
+  const annotations = service?.metadata.annotations;
+  const sticky = stickyCookie(cookieSettings(annotations), name);
+  const ofService = unsimulatedAnnotations(annotations).filter((each) => each.startsWith('service.'));
+  const lacks = unsimulatedScheme(port, annotations?.[SCHEME]) ?? firstRefused(ofService);
+  return { name, weight: 1, addresses, isBroken: false, sticky, lacks };
 }
 
 /** @param annotations  of the Service, not of the Ingress */

@@ -3,12 +3,14 @@
 import type { StringMap } from '../../k8s/api/types.ts';
 import { contains, parseCidr, parseIp } from '../../lib/address.ts';
 import { OTHER_HASHES, userOf } from '../../lib/apache-password.ts';
-import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
+import { type AppRequest, type AppResponse, statusText } from '../../lib/network/http.ts';
 import { goRegex } from '../../lib/regex/go-regex.ts';
 import type { Us } from '../../lib/units.ts';
 import { lowerCaseHeaders } from '../shared/http.ts';
-
-export type Settings = Readonly<Record<string, unknown>>;
+import { namePattern, refusal } from '../shared/unsimulated.ts';
+import { changed, requestWithHeaders, responseWithHeaders } from './headers.ts';
+import { listOf, type Settings, textOf } from './settings.ts';
+import { firstRefused, unsimulatedFields } from './unsimulated.ts';
 
 export interface Middleware {
   /** `default-strip@kubernetescrd` */
@@ -18,6 +20,8 @@ export interface Middleware {
   readonly settings: Settings;
   /** Lines of `basicAuth`: `user:hash`. */
   readonly users?: readonly string[];
+  /** In an HTTPRoute: the index of the filter that names it. */
+  readonly position?: number;
 }
 
 /** Requests that a client may still send. */
@@ -41,21 +45,6 @@ type Step = (
   own: Middleware,
 ) => AppRequest | AppResponse;
 
-const REASONS: Readonly<Record<number, string>> = {
-  301: 'Moved Permanently',
-  302: 'Found',
-  307: 'Temporary Redirect',
-  308: 'Permanent Redirect',
-  401: 'Unauthorized',
-  403: 'Forbidden',
-  404: 'Not Found',
-  429: 'Too Many Requests',
-};
-
-const textOf = (settings: Settings, name: string): string => String(settings[name] ?? '').trim();
-const listOf = (settings: Settings, name: string): readonly string[] =>
-  Array.isArray(settings[name]) ? (settings[name] as readonly unknown[]).map(String) : [];
-const mapOf = (settings: Settings, name: string): StringMap => (settings[name] ?? {}) as StringMap;
 const rooted = (path: string): string => (path === '' || path.startsWith('/') ? path : `/${path}`);
 
 /** The request with another path, and a header with the old path or the removed prefix. */
@@ -75,7 +64,7 @@ function redirect(request: AppRequest, location: string, settings: Settings): Ap
   const isGet = request.method === 'GET';
   const usual = settings['permanent'] === true ? (isGet ? 301 : 308) : isGet ? 302 : 307;
   const status = settings['forcePermanentRedirect'] === true ? 308 : usual;
-  return { status, headers: { Location: location }, body: REASONS[status] ?? '' };
+  return { status, headers: { Location: location }, body: statusText(status) };
 }
 
 const urlOf = ({ path, headers }: AppRequest, isTls: boolean): string =>
@@ -128,21 +117,11 @@ const STEPS: Readonly<Record<string, Step>> = {
     const wanted = pattern.replaceAll(url, textOf(settings, 'replacement'));
     return wanted === url ? request : redirect(request, wanted, settings);
   },
-  headers(settings, request) {
-    const own = lowerCaseHeaders(request.headers);
-    const isPreflight = request.method === 'OPTIONS' && 'origin' in own && 'access-control-request-method' in own;
-    const methods = listOf(settings, 'accessControlAllowMethods');
-    const origins = listOf(settings, 'accessControlAllowOriginList');
-    if (isPreflight && methods.length + origins.length > 0) {
-      const allowed = listOf(settings, 'accessControlAllowHeaders').join(',');
-      const headers = {
-        ...(allowed !== '' && { 'Access-Control-Allow-Headers': allowed }),
-        ...(methods.length > 0 && { 'Access-Control-Allow-Methods': methods.join(',') }),
-        ...allowedOrigin(settings, own['origin']),
-      };
-      return { status: 200, headers, body: '' };
-    }
-    return { ...request, headers: changed(request.headers ?? {}, mapOf(settings, 'customRequestHeaders')) };
+  headers: requestWithHeaders,
+  buffering(settings, request) {
+    const maxBytes = Number(settings['maxRequestBodyBytes'] ?? 0);
+    const isTooLarge = maxBytes > 0 && (request.body?.length ?? 0) > maxBytes;
+    return isTooLarge ? { status: 413, headers: {}, body: statusText(413) } : request;
   },
   ipAllowList(settings, request, { fromIp }) {
     const ip = parseIp(fromIp);
@@ -151,7 +130,7 @@ const STEPS: Readonly<Record<string, Step>> = {
       return range !== undefined && ip !== undefined && contains(range, ip);
     });
     const status = Number(settings['rejectStatusCode'] ?? 403);
-    return isAllowed ? request : { status, headers: {}, body: REASONS[status] ?? '' };
+    return isAllowed ? request : { status, headers: {}, body: statusText(status) };
   },
   rateLimit(settings, request, { fromIp, now, buckets }, { name }) {
     const average = Number(settings['average'] ?? 0);
@@ -165,11 +144,11 @@ const STEPS: Readonly<Record<string, Step>> = {
     if (tokens >= 1) return request;
     const seconds = (1 - tokens) / perUs / SECOND_US;
     const headers = { 'Retry-After': String(Math.ceil(seconds)), 'X-Retry-In': `${seconds.toFixed(3)}s` };
-    return { status: 429, headers, body: REASONS[429] ?? '' };
+    return { status: 429, headers, body: statusText(429) };
   },
   basicAuth(settings, request, _visit, { users = [] }) {
     const user = userOf(lowerCaseHeaders(request.headers)['authorization'], users);
-    if (user === undefined) return absent(OTHER_HASHES);
+    if (user === undefined) return refusal(OTHER_HASHES);
     if (user === false) {
       const realm = textOf(settings, 'realm') || 'traefik';
       return { status: 401, headers: { 'WWW-Authenticate': `Basic realm="${realm}"` }, body: '401 Unauthorized\n' };
@@ -180,22 +159,10 @@ const STEPS: Readonly<Record<string, Step>> = {
   },
 };
 
-/** Middlewares that only change how a request is sent, which is not visible here. */
-const SILENT =
-  'buffering circuitBreaker compress contentType encodedCharacters grpcWeb inFlightReq passTLSClientCert retry';
-
-export const isPassive = (type: string): boolean => SILENT.split(' ').includes(type);
-
-function absent(what: string): AppResponse {
-  return { status: 501, headers: { 'Content-Type': 'text/plain; charset=utf-8' }, body: `not simulated: ${what}\n` };
-}
-
-/** An empty value removes a header. */
-function changed(headers: StringMap, change: StringMap): StringMap {
-  const names = new Set(Object.keys(change).map((name) => name.toLowerCase()));
-  const kept = Object.entries(headers).filter(([name]) => !names.has(name.toLowerCase()));
-  return Object.fromEntries([...kept, ...Object.entries(change).filter(([, value]) => value !== '')]);
-}
+/** These are not simulated, but leave a request as it is. `unsimulatedResponse` refuses the responses that they would change. */
+const PASSIVE = namePattern(
+  'circuitBreaker compress contentType encodedCharacters grpcWeb inFlightReq passTLSClientCert retry',
+);
 
 /** Applies the middlewares in their order. @returns the changed request, or the response of the one that refused it */
 export function applyMiddlewares(
@@ -206,18 +173,14 @@ export function applyMiddlewares(
   let next = request;
   for (const middleware of middlewares) {
     const { type, settings } = middleware;
-    if (isPassive(type)) continue;
-    const result = STEPS[type]?.(settings, next, visit, middleware) ?? absent(`middleware ${type}`);
+    if (PASSIVE.test(type)) continue;
+    const lacking = firstRefused(unsimulatedFields('Middleware', settings, type));
+    if (lacking !== undefined) return refusal(lacking);
+    const result = STEPS[type]?.(settings, next, visit, middleware) ?? refusal(`Traefik's ${type}`);
     if ('status' in result) return result;
     next = result;
   }
   return next;
-}
-
-function allowedOrigin(settings: Settings, origin: string | undefined): StringMap {
-  const origins = listOf(settings, 'accessControlAllowOriginList');
-  if (origins.includes('*')) return { 'Access-Control-Allow-Origin': '*' };
-  return origin !== undefined && origins.includes(origin) ? { 'Access-Control-Allow-Origin': origin } : {};
 }
 
 /** The headers of a response after `headers` middlewares, of which the last one comes first. */
@@ -229,22 +192,34 @@ export function responseHeaders(
 ): StringMap {
   return middlewares
     .filter(({ type }) => type === 'headers')
-    .reduceRight((all, { settings }) => {
-      const isOn = (name: string) => settings[name] === true;
-      const seconds = Number(settings['stsSeconds'] ?? 0);
-      const subdomains = isOn('stsIncludeSubdomains') ? '; includeSubDomains' : '';
-      const strict = `max-age=${seconds}${subdomains}${isOn('stsPreload') ? '; preload' : ''}`;
-      const frame = textOf(settings, 'customFrameOptionsValue') || (isOn('frameDeny') ? 'DENY' : '');
-      const configured = {
-        'X-Frame-Options': frame,
-        'X-Content-Type-Options': isOn('contentTypeNosniff') ? 'nosniff' : '',
-        'X-XSS-Protection': isOn('browserXssFilter') ? '1; mode=block' : '',
-        'Strict-Transport-Security': seconds > 0 && (isTls || isOn('forceSTSHeader')) ? strict : '',
-        'Referrer-Policy': textOf(settings, 'referrerPolicy'),
-        'Content-Security-Policy': textOf(settings, 'contentSecurityPolicy'),
-        'Permissions-Policy': textOf(settings, 'permissionsPolicy'),
-      };
-      const set = Object.fromEntries(Object.entries(configured).filter(([, value]) => value !== ''));
-      return changed(all, { ...set, ...mapOf(settings, 'customResponseHeaders'), ...allowedOrigin(settings, origin) });
-    }, headers);
+    .reduceRight((all, { settings }) => responseWithHeaders(settings, all, origin, isTls), headers);
+}
+
+/** The default of `minResponseBodyBytes`. */
+const MIN_COMPRESSED_BYTES = 1_024;
+
+/** Whether a client takes a compressed response. The answer to HEAD has no body to compress. */
+export function acceptsCompression({ method, headers }: AppRequest): boolean {
+  return method !== 'HEAD' && /gzip|br|zstd|\*/.test(lowerCaseHeaders(headers)['accept-encoding'] ?? '');
+}
+
+/**
+ * @param response  of the pod; undefined if it could not be reached
+ * @returns the refusal, if a middleware that is not simulated would have changed the response
+ */
+export function unsimulatedResponse(
+  middlewares: readonly Middleware[],
+  response: AppResponse | undefined,
+  mayCompress: boolean,
+): AppResponse | undefined {
+  const changes = ({ type, settings }: Middleware): boolean => {
+    if (response === undefined) return type === 'retry';
+    const bytes = response.body.length;
+    if (type === 'buffering') return bytes > (Number(settings['maxResponseBodyBytes']) || bytes);
+    return (
+      type === 'compress' && mayCompress && bytes >= (Number(settings['minResponseBodyBytes']) || MIN_COMPRESSED_BYTES)
+    );
+  };
+  const found = middlewares.find(changes);
+  return found && refusal(`Traefik's ${found.type}`);
 }

@@ -2,6 +2,7 @@
 import { loadTypedYaml } from '../../lib/yaml/load.ts';
 import { YAML_ANY, yamlMap } from '../../lib/yaml/typed.ts';
 import { readBuckets } from '../shared/request-metrics.ts';
+import { namePattern } from '../shared/unsimulated.ts';
 
 export interface EntryPoint {
   readonly name: string;
@@ -10,6 +11,8 @@ export interface EntryPoint {
   readonly isTls: boolean;
   /** Redirects all requests to this entry point. */
   readonly redirectsTo: string;
+  /** A setting that is not simulated, and that decides which requests get in. */
+  readonly lacks?: string | undefined;
 }
 
 export interface Options {
@@ -34,6 +37,7 @@ export interface Options {
   readonly answersPing: boolean;
   readonly logsRequests: boolean;
   readonly metrics: MetricsOptions | undefined;
+  /** Flags, such as `--providers.file.directory`. */
   readonly notSimulated: readonly string[];
 }
 
@@ -63,6 +67,17 @@ const SECTIONS =
   'accesslog api certificatesresolvers configfile core entrypoints experimental global hostresolver log metrics ocsp ping providers serverstransport spiffe tcpserverstransport tracing'.split(
     ' ',
   );
+
+/** The settings that work, and those that nobody could notice here. Each other one gets a notice. */
+const KNOWN =
+  namePattern(`accesslog* api api.dashboard api.insecure global.* log* ping metrics.prometheus metrics.prometheus.entrypoint
+  metrics.prometheus.buckets* metrics.prometheus.add*labels entrypoints.*.address entrypoints.*.http.tls entrypoints.*.http.redirections.entrypoint.to
+  providers.kubernetescrd providers.kubernetescrd.allowcrossnamespace providers.kubernetescrd.allowemptyservices providers.*.ingressclass
+  providers.kubernetesgateway providers.*.statusaddress.* providers.kubernetesingress providers.*.ingressendpoint.*
+  providers.kubernetesingress.allowemptyservices providers.*.strictprefixmatching *throttleduration`);
+
+/** The usual values of a redirection, which are what it does here. */
+const USUAL = namePattern('*.redirections.entrypoint.scheme=https *.redirections.entrypoint.permanent=true');
 
 export function readOptions(args: readonly string[], file: string | undefined): OptionsResult {
   const yaml = file === undefined ? undefined : loadTypedYaml(file, yamlMap(YAML_ANY), 'v3');
@@ -117,11 +132,22 @@ function optionsOf(settings: Settings, buckets: readonly number[]): Options {
   const isOn = (name: string) =>
     [...settings].some(([key, value]) => (key === name || key.startsWith(`${name}.`)) && value !== 'false');
   const names = new Set([...settings.keys()].flatMap((key) => /^entrypoints\.([^.]+)\./.exec(key)?.[1] ?? []));
+  const notSimulated = [...settings]
+    .filter(
+      ([key, value]) =>
+        !KNOWN.test(key) && !USUAL.test(`${key}=${value}`) && (value !== 'false' || key.endsWith('.permanent')),
+    )
+    .map(([key]) => `--${key}`);
+  const lacksOf = (name: string) =>
+    notSimulated.find((flag) =>
+      ['middlewares', 'tls.options'].some((end) => flag.startsWith(`--entrypoints.${name}.http.${end}`)),
+    );
   const configured = [...names].map((name) => ({
     name,
     port: portOf(text(`entrypoints.${name}.address`)),
     isTls: isOn(`entrypoints.${name}.http.tls`),
     redirectsTo: text(`entrypoints.${name}.http.redirections.entrypoint.to`),
+    lacks: lacksOf(name),
   }));
   const entryPoints = configured.length > 0 ? configured : [{ name: 'http', port: 80, isTls: false, redirectsTo: '' }];
   const isInsecure = isOn('api.insecure');
@@ -161,7 +187,7 @@ function optionsOf(settings: Settings, buckets: readonly number[]): Options {
       isInsecure || isOn('ping') || (hasMetrics && metrics.servedAt === 'traefik') ? (apiEntry ?? 8_080) : apiEntry,
     answersPing: isOn('ping'),
     logsRequests: isOn('accesslog'),
-    notSimulated: ['docker', 'file', 'consul', 'kubernetesingressnginx'].filter((name) => isOn(`providers.${name}`)),
+    notSimulated,
   };
 }
 

@@ -159,10 +159,19 @@ export function traefikResources(): KubeObject[] {
         group: GROUP,
         names: { kind, listKind: `${kind}List`, plural, singular },
         scope: 'Namespaced',
-        versions: [{ name: 'v1alpha1', served: true, storage: true, schema: { openAPIV3Schema: schema } }],
+        versions: [
+          { name: 'v1alpha1', served: true, storage: true, ...warningFor(kind), schema: { openAPIV3Schema: schema } },
+        ],
       },
     };
   });
+}
+
+/** Traefik does not read the kinds without a schema. A deprecation is the only way in which a definition can make the API server warn. */
+function warningFor(kind: string): object {
+  return KINDS[kind] === anyObject
+    ? { deprecated: true, deprecationWarning: `not simulated: Traefik's ${kind} has no effect` }
+    : {};
 }
 
 const READ = ['get', 'list', 'watch'];

@@ -7,11 +7,13 @@ import { decodeBase64 } from '../../lib/base64.ts';
 import { sha256Hex } from '../../lib/certificates/certificate.ts';
 import { goRegexProblem } from '../../lib/regex/go-regex.ts';
 import { readyAddresses } from '../shared/service-endpoints.ts';
-import type { Middleware, Settings } from './middlewares.ts';
+import type { Middleware } from './middlewares.ts';
 import type { Options } from './options.ts';
 import type { Backend, Router } from './routers.ts';
 import { parseRule } from './rules.ts';
+import type { Settings } from './settings.ts';
 import { type CookieSettings, stickyCookie } from './sticky.ts';
+import { firstRefused, unsimulatedFields, unsimulatedScheme } from './unsimulated.ts';
 
 export type RouteObjects = {
   services: Service;
@@ -32,6 +34,7 @@ interface ServiceReference extends Reference {
   readonly kind?: string;
   readonly port?: number | string;
   readonly weight?: number;
+  readonly scheme?: string;
   readonly sticky?: { readonly cookie?: CookieSettings };
   readonly middlewares?: readonly Reference[];
 }
@@ -94,17 +97,17 @@ export function routeRouters(
 ): Router[] {
   return ownRoutes(caches, options).flatMap((route) => {
     const { name, namespace = '' } = route.metadata;
-    const { entryPoints = [], routes, tls, parentRefs = [] } = route.spec;
+    const { entryPoints = [], routes, tls, parentRefs } = route.spec;
     const points = options.entryPoints.filter((point) =>
       entryPoints.length === 0 ? point.name !== INTERNAL : entryPoints.includes(point.name),
     );
     const where = `ingress=${name} namespace=${namespace} providerName=kubernetescrd`;
     for (const missing of entryPoints.filter((each) => !options.entryPoints.some((point) => point.name === each)))
       fail(`ERR EntryPoint doesn't exist entryPointName=${missing} ${where}`);
-    return routes.flatMap(({ match, priority, services = [], middlewares: wanted = [] }) => {
+    return routes.flatMap(({ services = [], ...entry }) => {
+      const { match, priority, middlewares: wanted = [] } = entry;
       const id = `${namespace}-${name}-${sha256Hex(match).slice(0, 20)}${PROVIDER}`;
       try {
-        if (parentRefs.length > 0) throw new RouteError('not simulated: parentRefs (multi-layer routing)');
         const backends = services.flatMap((each) => backendsOf(caches, options, own, namespace, each));
         const foreign = wanted.find((each) => isForeign(options, namespace, each));
         if (foreign !== undefined) throw new RouteError(foreignReference(foreign));
@@ -134,6 +137,7 @@ export function routeRouters(
             problem,
             priority: priority || match.length,
             backends,
+            lacks: firstRefused(unsimulatedFields('IngressRoute', { tls, parentRefs, routes: [entry] })),
             own: {
               text: match,
               rule: typeof rule === 'string' ? undefined : rule,
@@ -167,20 +171,21 @@ function backendsOf(
   options: Options,
   own: OwnResources,
   parent: string,
-  { kind = 'Service', name, namespace = parent, port, weight = 1, sticky, middlewares: wanted = [] }: ServiceReference,
+  reference: ServiceReference,
   depth = 0,
 ): readonly Backend[] {
+  const { kind = 'Service', name, namespace = parent, port, weight = 1, sticky, middlewares: wanted = [] } = reference;
   if (name.endsWith('@internal')) return [];
   if (namespace !== parent && !options.crossesNamespaces)
     throw new RouteError(`service ${namespace}/${name} not in the parent resource namespace ${parent}`);
   const key = `${namespace}/${name}`;
   if (kind === 'TraefikService') {
-    const { weighted, mirroring } = (caches.traefikServices.objects.get(key)?.['spec'] ?? {}) as {
+    const { weighted, ...others } = (caches.traefikServices.objects.get(key)?.['spec'] ?? {}) as {
       readonly weighted?: Pick<ServiceReference, 'sticky'> & { readonly services?: readonly ServiceReference[] };
-      readonly mirroring?: ServiceReference;
     };
     const id = `${namespace}-${name}${PROVIDER}`;
-    if (mirroring !== undefined) throw new RouteError(`not simulated: mirroring in the service "${id}"`);
+    const [other] = Object.keys(others);
+    if (other !== undefined) return [{ name: id, weight, addresses: [], isBroken: false, lacks: `Traefik's ${other}` }];
     if (weighted === undefined) throw new RouteError(`the service "${id}" does not exist`);
     if (depth > MAX_DEPTH) throw new RouteError(`recursion detected in ${id}`);
     const members = (weighted.services ?? []).flatMap((each) =>
@@ -196,6 +201,7 @@ function backendsOf(
   }
   const service = caches.services.objects.get(key);
   if (service === undefined) throw new RouteError(`kubernetes service not found: ${key}`);
+  if (service.spec.type === 'ExternalName') throw new RouteError(`externalName services not allowed: ${key}`);
   if (!port) throw new RouteError('ingressRoute service port not defined');
   const found = service.spec.ports?.find((each) => (typeof port === 'number' ? each.port : each.name) === port);
   if (found === undefined) throw new RouteError(`service port not found: ${port}`);
@@ -204,7 +210,12 @@ function backendsOf(
   const middlewares = own.middlewares(wanted.map((each) => middlewareName(parent, each)));
   if (typeof middlewares === 'string') throw new RouteError(middlewares);
   const id = `${namespace}-${name}-${port}`;
-  return [{ name: id, weight, addresses, isBroken: false, sticky: stickyCookie(sticky?.cookie, id), middlewares }];
+  const lacks =
+    unsimulatedScheme(found, reference.scheme) ??
+    firstRefused(unsimulatedFields('IngressRoute', reference, 'routes.services'));
+  return [
+    { name: id, weight, addresses, isBroken: false, sticky: stickyCookie(sticky?.cookie, id), middlewares, lacks },
+  ];
 }
 
 function isForeign({ crossesNamespaces }: Options, parent: string, { namespace = parent }: Reference): boolean {

@@ -35,6 +35,8 @@ export interface Backend {
   /** Only for the requests to this backend. */
   readonly middlewares?: readonly Middleware[];
   readonly filters?: readonly Filter[];
+  /** What is not simulated about it, so that its requests are refused. */
+  readonly lacks?: string | undefined;
 }
 
 export interface PathChange {
@@ -67,6 +69,9 @@ export interface Filter {
     readonly allowOrigins?: readonly string[];
     readonly allowMethods?: readonly string[];
     readonly allowHeaders?: readonly string[];
+    readonly exposeHeaders?: readonly string[];
+    readonly allowCredentials?: boolean;
+    readonly maxAge?: number;
   };
 }
 
@@ -93,6 +98,8 @@ export interface Router {
   readonly backends: readonly Backend[];
   /** Of an IngressRoute. It replaces the conditions and filters above. */
   readonly own?: OwnRule;
+  /** What is not simulated about it, so that its requests are refused. */
+  readonly lacks?: string | undefined;
 }
 
 export interface OwnRule {

@@ -5,9 +5,10 @@
  * router that matches, and is answered from the routers alone. Everything that its response needs travels in the tag of the forwarded request.
  */
 
-import type { Ingress, StringMap } from '../../k8s/api/types.ts';
+import type { Ingress, KubeObject, StringMap } from '../../k8s/api/types.ts';
 import { type ApiClient, apiRequest, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { type Caches, defineInformers } from '../../k8s/client/informer.ts';
+import { reportUnsimulated } from '../../k8s/client/settings/unsimulated.ts';
 import type { ReplyEvent, RequestEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
@@ -25,11 +26,20 @@ import { selfSigned } from '../shared/self-signed.ts';
 import { serviceOfSlice } from '../shared/service-endpoints.ts';
 import { stickTo, stuckTo } from '../shared/sticky-cookie.ts';
 import { type KeyPair, keyPairOf } from '../shared/tls-secret.ts';
+import { refusal, reportLimit } from '../shared/unsimulated.ts';
 import { GATEWAY_GROUP } from './gateway-api.ts';
 import { type GatewayObjects, gatewayRouters } from './gateway-routers.ts';
 import { type IngressObjects, ingressRouters, isOwnIngress } from './ingress-routers.ts';
 import { countPassage, newCounts, type Passage, type TraefikCounts, traefikMetrics } from './metrics.ts';
-import { applyMiddlewares, type Bucket, type Middleware, responseHeaders } from './middlewares.ts';
+import {
+  acceptsCompression,
+  applyMiddlewares,
+  type Bucket,
+  type Middleware,
+  type MiddlewareContext,
+  responseHeaders,
+  unsimulatedResponse,
+} from './middlewares.ts';
 import { type EntryPoint, type Options, type PublishedAddress, readOptions } from './options.ts';
 import { ownResources, ownRoutes, type RouteObjects, routeRouters } from './route-routers.ts';
 import {
@@ -44,6 +54,7 @@ import {
   sortRouters,
 } from './routers.ts';
 import { statusUpdate } from './statuses.ts';
+import { noticeOf, unsimulatedAnnotations, unsimulatedFields } from './unsimulated.ts';
 
 export interface Traefik {
   readonly args: readonly string[];
@@ -78,6 +89,7 @@ interface Forwarded {
   readonly origin: string | undefined;
   /** Absent in sessions that an earlier version has saved. */
   readonly passage?: Passage;
+  readonly mayCompress?: boolean;
 }
 
 type Ctx = Context<Traefik, Io>;
@@ -206,7 +218,7 @@ function start({ context: { me, io } }: Args): void {
   }
   const { options } = read;
   me.options = options;
-  for (const name of options.notSimulated) log(io, `ERR not simulated: provider ${name}`);
+  reportUnsimulated(io, 'traefik', options.notSimulated);
   me.ownCertificate = ownCertificate(io);
   const taken = options.entryPoints.find(({ port }) => !listen(me, io, port, {}));
   if (taken !== undefined) {
@@ -258,11 +270,25 @@ function configure({ context: { me, io } }: Args): void {
   for (const line of problems) if (!me.problems.includes(line)) log(io, line);
   me.problems = [...problems];
   me.routers = sortRouters([...fromRoutes, ...fromIngresses, ...fromGateways.routers]);
+  reportFields(me, io, options, ingresses);
   const updates = fromGateways.statuses.flatMap((status) => statusUpdate(status, io.wallMs()) ?? []);
   const isPublished = Object.values(options.ingressAddress).some((text) => text !== '');
   if (isPublished) updates.push(...statusUpdates(ingresses, published(me, options.ingressAddress)));
   for (const update of updates) apiRequest(client, io, update, 'status');
   serveCertificates(me, io, options, ingresses, fromGateways.certificates);
+}
+
+/** Gives a notice for each field and annotation that is not simulated. */
+function reportFields({ caches, routers }: Traefik, io: Io, options: Options, ingresses: readonly Ingress[]): void {
+  const all = (name: keyof Watched): readonly KubeObject[] => [...caches[name].objects.values()];
+  const served = new Set(routers.map(({ source }) => source));
+  const routes = [...caches.routes.objects].flatMap(([key, route]) => (served.has(`httproute/${key}`) ? [route] : []));
+  for (const object of [...ownRoutes(caches, options), ...routes, ...all('middlewares'), ...all('traefikServices')])
+    for (const path of unsimulatedFields(object.kind, object['spec'])) reportLimit(io, object, noticeOf(path));
+  for (const object of [...ingresses, ...all('services')])
+    for (const name of unsimulatedAnnotations(object.metadata.annotations)) reportLimit(io, object, noticeOf(name));
+  for (const route of routes.filter(({ spec }) => spec.rules?.some(({ filters }) => filters?.some(({ cors }) => cors))))
+    reportLimit(io, route, 'the release of Traefik. The filter CORS works here; before 3.8, real Traefik answers 500.');
 }
 
 function published(
@@ -341,7 +367,8 @@ function serve(me: Traefik, io: Io, event: RequestEvent<AppRequest>): void {
 /** The API of Traefik: health and the list of routers. */
 function apiAnswer({ routers }: Traefik, { answersPing }: Options, { path }: AppRequest): AppResponse {
   if (path === '/ping' && answersPing) return textAnswer(200, 'OK');
-  if (path !== '/api/http/routers') return textAnswer(404, '404 page not found\n');
+  if (!/^\/(api|dashboard)\b/.test(path)) return textAnswer(404, '404 page not found\n');
+  if (path !== '/api/http/routers') return refusal("Traefik's dashboard, and its API besides /api/http/routers");
   const list = routers.map((router) => ({
     entryPoints: [router.entryPoint],
     ...((router.own || router.middlewares.length > 0) && { middlewares: router.middlewares.map(({ name }) => name) }),
@@ -375,18 +402,10 @@ function route(
   const router = routerFor(me.routers, request, point.name, isTls, fromIp);
   io.noteRoute(call, { object: router?.source, ...(router && { path: router.path.value }) });
   if (router === undefined) return textAnswer(404, '404 page not found\n');
+  const lacking = point.lacks ?? router.lacks;
+  if (lacking !== undefined) return refusal(lacking);
   const visit = { isTls, fromIp, now: io.now, buckets: me.buckets };
-  const pass = (
-    { middlewares = [], filters = [] }: Router | Backend,
-    original: AppRequest,
-  ): AppRequest | AppResponse => {
-    const passed = applyMiddlewares(middlewares, original, visit);
-    const filtered = 'status' in passed ? passed : filterRequest(filters, router, passed);
-    return 'location' in filtered
-      ? { status: filtered.status, headers: { Location: filtered.location }, body: 'Found' }
-      : filtered;
-  };
-  const passed = pass(router, request);
+  const passed = pass(router, router, request, visit);
   if ('status' in passed || router.own?.isInternal === true)
     return 'status' in passed ? passed : apiAnswer(me, options, passed);
   const headers = lowerCaseHeaders(request.headers);
@@ -396,7 +415,7 @@ function route(
   if (chosen !== undefined) passage.service = serviceName(router, chosen);
   if ('status' in target) return target;
   const { backend, address, cookie } = target;
-  const sent = pass(backend, passed);
+  const sent = pass(backend, router, passed, visit);
   if ('status' in sent) return sent;
   const tag: Forwarded = {
     forwarded: call,
@@ -406,6 +425,7 @@ function route(
     isTls,
     origin: headers['origin'],
     passage,
+    mayCompress: acceptsCompression(request),
   };
   const forwarded = {
     'X-Forwarded-For': fromIp,
@@ -419,6 +439,29 @@ function route(
   if (options.logsRequests)
     io.log(`${fromIp} - - "${request.method} ${request.path} HTTP/1.1" "${router.name}" "http://${address}"`);
   return undefined;
+}
+
+/** Applies filters and middlewares in their order. @returns the changed request, or the response of the one that answers it */
+function pass(
+  { middlewares = [], filters = [] }: Router | Backend,
+  router: Router,
+  request: AppRequest,
+  visit: MiddlewareContext,
+): AppRequest | AppResponse {
+  let next = request;
+  for (let index = 0; index <= filters.length; index++) {
+    const passed = applyMiddlewares(
+      middlewares.filter(({ position = 0 }) => position === index),
+      next,
+      visit,
+    );
+    if ('status' in passed) return passed;
+    const filtered = filterRequest(filters.slice(index, index + 1), router, passed);
+    if ('location' in filtered)
+      return { status: filtered.status, headers: { Location: filtered.location }, body: 'Found' };
+    next = filtered;
+  }
+  return next;
 }
 
 /** The service of an IngressRoute has the name of its router. */
@@ -437,6 +480,7 @@ function choosePod(me: Traefik, router: Router, cookies: string | undefined): Ch
   const kept = router.backends.find(({ stickyChoice, name }) => stuckTo(stickyChoice, cookies, [name]) !== undefined);
   const backend = kept ?? chooseBackend(me.credits, router);
   if (backend === undefined || backend.isBroken) return textAnswer(500, 'Internal Server Error');
+  if (backend.lacks !== undefined) return refusal(backend.lacks);
   const { name, addresses, sticky, stickyChoice } = backend;
   const known = stuckTo(sticky, cookies, addresses);
   const turn = me.requests.get(name) ?? 0;
@@ -450,9 +494,11 @@ function choosePod(me: Traefik, router: Router, cookies: string | undefined): Ch
 }
 
 function backendAnswer(
-  { filters, middlewares, cookie, isTls, origin }: Forwarded,
+  { filters, middlewares, cookie, isTls, origin, mayCompress = false }: Forwarded,
   event: ReplyEvent<unknown, AppResponse>,
 ): AppResponse {
+  const refused = unsimulatedResponse(middlewares, event.ok ? event.body : undefined, mayCompress);
+  if (refused !== undefined) return refused;
   if (!event.ok) {
     const isTimeout = /timeout|deadline/.test(event.error);
     return isTimeout ? textAnswer(504, 'Gateway Timeout') : textAnswer(502, 'Bad Gateway');
