@@ -21,7 +21,7 @@ import { EPOCH_MS } from '../../../sim/lib/units.ts';
 import { ipamAt, readReservation } from '../../../sim/linux/cni/reservation-files.ts';
 import { FRESH, LOADED } from '../../../sim/linux/container/app-armor.ts';
 import { installedName } from '../../../sim/linux/container/installed-program.ts';
-import { containerLogText, SYSLOG, syslogText } from '../../../sim/linux/systemd/log-files.ts';
+import { containerLogTarget, containerLogText, SYSLOG, syslogText } from '../../../sim/linux/systemd/log-files.ts';
 import { journal } from '../../../sim/linux/systemd/systemd-units.ts';
 import { defaultMode } from '../../../sim/sh/files.ts';
 import type { Disk } from '../../../sim/sh/host.ts';
@@ -165,6 +165,8 @@ export function createDisk(gateway: Gateway, host: string, home?: UserFiles): Ma
     const path = contentPath(machine(), named(given));
     const node = machine().nodes.get(path);
     if (node?.kind === 'removed') return undefined;
+    const target = containerLogTarget(containerdOf(machine()), path);
+    if (target !== undefined) return { ...PLAIN, kind: 'link', mode: 0o777, target };
     const etcdMode = etcdFile(path)?.mode;
     if (etcdMode !== undefined) return node ?? { ...PLAIN, mode: etcdMode };
     if (node === undefined && isEtcdFolder(path)) return { ...PLAIN, kind: 'directory', mode: 0o700 };

@@ -9,6 +9,7 @@ export const ingressNginxImages = (): Images => ({
     entrypoint: ['/usr/bin/dumb-init', '--'],
     cmd: ['/nginx-ingress-controller'],
     user: 'www-data',
+    absentFiles: ['/etc/nginx/nginx.conf'],
     programs: {
       bash: 'busybox',
       curl: 'busybox',

@@ -26,6 +26,7 @@ export interface ImageData {
   readonly workingDir?: string;
   /** Files besides those of the base system. */
   readonly files?: Readonly<Record<string, ImageFile>>;
+  readonly absentFiles?: ImageConfig['absentFiles'];
   readonly directories?: ImageConfig['directories'];
   /** VOLUME directories: they stay writable when the root file system is read-only. */
   readonly volumes?: readonly string[];

@@ -161,8 +161,9 @@ function describe(repository: string, data: ImageData, { tag, digest }: ImageRef
   if (digest === '') return hasTag(data, tag) ? imageOf(repository, data, tag, tag, '') : undefined;
   const named = namedTags(data);
   const known = named.find((candidate) => hexDigest(`manifest ${repository}:${candidate}`) === digest);
+  if (known !== undefined) return imageOf(repository, data, tag, known, '');
   // Digests in real registries are unknown, so any digest is accepted.
-  return imageOf(repository, data, tag, known ?? (tag || named[0] || ''), known === undefined ? digest : '');
+  return { ...imageOf(repository, data, tag, tag || named[0] || '', digest), isDigestUnchecked: true };
 }
 
 /**
@@ -206,6 +207,7 @@ function imageOf(
       ...data.programs,
     },
     files: withUser({ ...filesOf(base, release), ...executables(data), ...data.files }, data.user ?? serverUser(data)),
+    ...(data.absentFiles && { absentFiles: data.absentFiles }),
     ...(data.directories && { directories: data.directories }),
     volumes: data.volumes ?? [],
     memoryBytes: Math.round(data.memoryMegabytes * MEGABYTE),

@@ -30,6 +30,7 @@ import { ownNotice } from './own-notice.ts';
 import {
   allowReview,
   exitWith,
+  isDebugging,
   isExec,
   likelyPorts,
   logIncoming,
@@ -191,7 +192,8 @@ function start(me: OwnMemory, io: Io): void {
   const program = describe(io, me.image, command);
   const problem = variableProblem(program, env);
   if (config?.isProbe === true && !program.isCommand) probe(me, io, program);
-  else if (isExec(io) && !program.isCommand) exitWith(io, config, NOT_SIMULATED, `not simulated: ${command.join(' ')}`);
+  else if ((isExec(io) || isDebugging(config)) && !program.isCommand)
+    exitWith(io, config, NOT_SIMULATED, `not simulated: ${command.join(' ')}`);
   else if (problem !== undefined) exitWith(io, config, 1, `${command[0]}: ${problem}`);
   else run(me, io, program);
 }
@@ -283,7 +285,8 @@ function responseTo(me: OwnMemory, io: Io, { http = {} }: OwnProgram, request: A
   const path = (request?.path ?? '/').replace(/[?#].*/, '');
   if (path === GRPC_HEALTH_PATH) return healthResponse('SERVING');
   const page = routeFor(http, path);
-  if (page === undefined) return allowReview(request) ?? textResponse(200, `${me.image} on ${io.hostname}\n`);
+  if (page === undefined)
+    return allowReview(io, me.image, request) ?? textResponse(200, `${me.image} on ${io.hostname}\n`);
   if (typeof page === 'number') return textResponse(page, '');
   return typeof page === 'string' ? textResponse(200, page) : textResponse(page.status ?? 200, page.body ?? '');
 }

@@ -23,7 +23,16 @@ import type { CatalogueImage } from '../catalogue/registry.ts';
 import { type Backend, backendOf, contactBackend, problemWith } from '../shared/backend-requests.ts';
 import { isOwnDirectory, isWritable } from '../shared/databases/entrypoint.ts';
 import { routeFor } from '../shared/go-http.ts';
-import { allowReview, contentTypeOf, exitWith, isExec, likelyPorts, logIncoming, NOT_SIMULATED } from './stand-in.ts';
+import {
+  allowReview,
+  contentTypeOf,
+  exitWith,
+  isDebugging,
+  isExec,
+  likelyPorts,
+  logIncoming,
+  NOT_SIMULATED,
+} from './stand-in.ts';
 
 interface StandInMemory {
   /** Image name: `docker.io/library/mysql:8.4`. */
@@ -106,6 +115,8 @@ type Behaviour =
   | { readonly kind: 'ends'; readonly status: number; readonly text: string }
   /** Health check: prints the text if the port accepts connections. */
   | { readonly kind: 'checks'; readonly port: number; readonly text: string }
+  /** The unknown command of a probe or a hook: it succeeds if the port, where there is one, accepts connections. */
+  | { readonly kind: 'replaces a probe'; readonly port: number | undefined }
   | { readonly kind: 'reads input' }
   /** Creates a Secret, then exits. */
   | { readonly kind: 'makes a secret' }
@@ -125,18 +136,19 @@ function behaviourOf(me: StandInMemory, io: Io): Behaviour {
   const [port] = portsOf(me, image).all;
   if (check !== undefined && port !== undefined) return { kind: 'checks', port, text: checks[check] ?? '' };
   const probed = port ?? me.config?.expected?.ports[0];
-  if (me.config?.isProbe === true) return probed === undefined ? ALIVE : { kind: 'checks', port: probed, text: '' };
+  if (me.config?.isProbe === true) return { kind: 'replaces a probe', port: probed };
+  const isOwn = [...image.entrypoint, ...image.cmd].some((word) => word.split('/').at(-1) === me.command[0]);
   if (isTool(me, io)) {
     if (secretOf(me, io) !== undefined) return { kind: 'makes a secret' };
     if (me.command.length > 1 && isInitializing(me, io)) return { kind: 'does nothing' };
     if (me.command.length > 1) return notSimulated;
     if (me.config?.keepsStdin === true) return { kind: 'reads input' };
     // The image's own command is an interpreter without input. Another tool, such as `lscpu`, would print something.
-    const isOwn = [...image.entrypoint, ...image.cmd].some((word) => word.split('/').at(-1) === line);
     return isOwn && !isExec(io) ? { kind: 'ends', status: 0, text: '' } : notSimulated;
   }
   // A second server in the container would find its ports and files in use.
   if (isExec(io)) return notSimulated;
+  if (isDebugging(me.config) && (image.standIn.isUnlisted === true || !isOwn)) return notSimulated;
   const isSet = (variable: string) => (me.env[variable] || me.env[`${variable}_FILE`] || '') !== '';
   const lacksVariable = needs?.oneOf !== undefined && !needs.oneOf.some(isSet);
   const lacksFile = needs?.file !== undefined && io.readFile(needs.file) === undefined;
@@ -163,9 +175,6 @@ function canWriteData(me: StandInMemory, io: Io, { at, owner }: NonNullable<Stan
   return isWritable({ io, me }, at) && !(isOtherUser && isOwnDirectory({ io }, at));
 }
 
-/** The result of a probe for a program that listens on no port. */
-const ALIVE: Behaviour = { kind: 'ends', status: 0, text: '' };
-
 /** Whether it runs in an init container, for which the pod's other containers wait. */
 function isInitializing({ config }: StandInMemory, io: Io): boolean {
   return config?.expected?.ends === 'init' && !isExec(io);
@@ -176,12 +185,25 @@ function start(me: StandInMemory, io: Io): void {
   if (behaviour.kind === 'ends') end(me, io, behaviour.status, behaviour.text);
   else if (behaviour.kind === 'does nothing') {
     const text = `not simulated: ${me.command.join(' ')}. Nothing was done.`;
+    // A script may discard the output, or pass it on as its own.
+    io.meetLimit(text);
     addPodEvent(me, io, text);
     end(me, io, 0, text);
-  } else if (behaviour.kind === 'checks')
-    io.connect(`127.0.0.1:${behaviour.port}`, { tag: { prints: behaviour.text } satisfies RequestTag });
+  } else if (behaviour.kind === 'checks') checkPort(io, behaviour.port, behaviour.text);
+  else if (behaviour.kind === 'replaces a probe') replaceProbe(me, io, behaviour.port);
   else if (behaviour.kind === 'serves') io.setTimer('start', behaviour.startSeconds * SECOND, { type: 'STARTED' });
   if (behaviour.kind === 'serves' || behaviour.kind === 'makes a secret') makeSecret(me, io);
+}
+
+function checkPort(io: Io, port: number, prints: string): void {
+  io.connect(`127.0.0.1:${port}`, { tag: { prints } satisfies RequestTag });
+}
+
+function replaceProbe(me: StandInMemory, io: Io, port: number | undefined): void {
+  const text = `not simulated: ${me.command[0]} in a probe or a hook. It succeeds while the stand-in runs.`;
+  io.meetLimit(text, imageOf(me, io)?.standIn.isHelper && { isExpected: true });
+  if (port === undefined) io.exit(0);
+  else checkPort(io, port, '');
 }
 
 function isTool(me: StandInMemory, io: Io): boolean {
@@ -255,7 +277,7 @@ function addPodEvent({ config }: StandInMemory, io: Io, message: string): void {
 function serve({ context: { me, io }, event }: ActionArgs<StandInMemory, StandInEvent, 'REQUEST'>): void {
   const { call, port, body } = event;
   logIncoming(io, me.config, event);
-  const allowed = allowReview(body);
+  const allowed = allowReview(io, me.image, body);
   if (allowed !== undefined) {
     io.reply(call, allowed);
     return;

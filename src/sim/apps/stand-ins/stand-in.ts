@@ -23,11 +23,17 @@ export function isExec(io: Io): boolean {
   return mainProcessOf(io) !== io.self;
 }
 
-/** An admission webhook that is not simulated allows everything. Otherwise it would block the creation of objects. */
-export function allowReview(request: AppRequest | undefined): AppResponse | undefined {
+/** Whether it runs in a container of `kubectl debug`, whose user waits for the command's result. */
+export function isDebugging(config: ContainerProcessConfig | undefined): boolean {
+  return config?.expected?.ends === 'debug';
+}
+
+/** An admission webhook that is not simulated allows everything, with a notice. Otherwise it would block the creation of objects. */
+export function allowReview(io: Io, image: string, request: AppRequest | undefined): AppResponse | undefined {
   const text = request?.method === 'POST' ? (request.body ?? '') : '';
   const uid = /"uid":"([\w-]+)"/.exec(text)?.[1];
   if (!text.includes('"kind":"AdmissionReview"') || uid === undefined) return undefined;
+  io.meetLimit(`not simulated: the admission webhook of ${image}. A stand-in allows every request.`);
   const review = { apiVersion: 'admission.k8s.io/v1', kind: 'AdmissionReview', response: { uid, allowed: true } };
   return { status: 200, headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(review) };
 }

@@ -35,7 +35,7 @@ export function otherProcesses(io: Io, { config: own }: ContainerShell): Process
   });
   // The pause process is the first of a PID namespace that the containers of a pod share.
   const pause = own.pidNamespace && pauseRows(nodeOf(io)).find(({ pauseOf }) => pauseOf === own.pidNamespace);
-  return pause ? [...rows, { ...pause, pid: 1, owner: 1, parent: 0 }] : rows;
+  return pause ? [...rows, { ...pause, pid: 1, innerPid: undefined, owner: 1, parent: 0 }] : rows;
 }
 
 /** Without SYS_PTRACE, only the processes of the same user that have no more capabilities can be inspected. */
@@ -64,7 +64,18 @@ export function hostRow(info: ProcessInfo, all: readonly ProcessInfo[]): Process
   const { id, pid, startedAt } = info;
   const command = config === undefined ? commandLineOf(info) : rowsOf(info, config)[0]?.command || info.args.join(' ');
   const parent = all.find((each) => each.id === config?.shim)?.pid ?? (pid === 1 ? 0 : 1);
-  return { pid, owner: pid, parent, command, startedAt, uid: uidOf(info.program, config), isTool: '', process: id };
+  const innerPid = config === undefined || config.pidNamespace === HOST_PIDS ? undefined : (config.pid ?? 1);
+  return {
+    pid,
+    innerPid,
+    owner: pid,
+    parent,
+    command,
+    startedAt,
+    uid: uidOf(info.program, config),
+    isTool: '',
+    process: id,
+  };
 }
 
 /** Above those of the kernel's processes, and below `pid_max`. */

@@ -68,6 +68,10 @@ export function isSimulatedProgram(program: string): boolean {
   return !isStandIn(program) && program !== 'copy-stand-in';
 }
 
+export function isShell(name: string): boolean {
+  return SHELLS.has(name);
+}
+
 /** `/app/sync` is the user's program, although busybox has a command of that name. */
 function isOutsidePath(path: string): boolean {
   return path.includes('/') && !/^(\/usr(\/local)?)?\/s?bin\/[^/]+$/.test(path);

@@ -29,6 +29,7 @@ import { mountProblem } from './mount-problem.ts';
 import { stopSandboxIfEmpty } from './sandbox-end.ts';
 import { withSandboxFiles } from './sandbox-files.ts';
 import type { ShimEvent } from './shim.machine.ts';
+import { startLimits } from './start-limits.ts';
 import { containerUser, taskLimits, taskSpec } from './task-spec.ts';
 import { tellUnenforced } from './unenforced.ts';
 
@@ -127,6 +128,10 @@ export function startContainer(me: ContainerdMemory, io: Io, call: CallId, id: s
   const image = imageRegistry(io).lookUp(findImage(disk, container.config.imageRef)?.name ?? '');
   const problem = image.ok ? mountProblem(io, container, image.image) : undefined;
   const spec = problem ?? taskSpec(io, disk, container, sandbox, imageRegistry(io));
+  const { namespace, name, uid } = sandbox.config;
+  if (image.ok)
+    for (const text of startLimits(container.config, image.image, typeof spec === 'string' ? spec : undefined))
+      io.meetLimit(text, { object: { kind: 'Pod', namespace, name, uid } });
   if (typeof spec === 'string') {
     startFailed(me, io, container, call, `${RUNC}: ${spec}: unknown`);
     return;

@@ -12,6 +12,7 @@ import { containerdDisk, findImage } from './containerd-state.ts';
 import { failed, ok } from './cri-responses.ts';
 import { imageRegistry } from './images.ts';
 import type { ShimEvent } from './shim.machine.ts';
+import { programLimits } from './start-limits.ts';
 
 /** The real end of an attachment races with the output that its input causes. Here, what is printed at once arrives. */
 const DETACH_US = 100 * MILLISECOND;
@@ -58,6 +59,7 @@ export function exec(
         ? resolveIn(io, container, found.image, command)
         : ({ ok: false, error: `exec: "${name}": permission denied` } as const);
   if (!resolved.ok) {
+    if (found?.ok === true) for (const text of programLimits(found.image, name, resolved.error)) io.meetLimit(text);
     const runc = 'OCI runtime exec failed: exec failed: unable to start container process';
     failed(
       io,

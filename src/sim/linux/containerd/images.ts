@@ -22,6 +22,8 @@ export interface ImageConfig {
   readonly binaries: Readonly<Record<string, string>>;
   /** Path → content. Only files that users, scripts or programs read. */
   readonly files: Readonly<Record<string, ImageFile>>;
+  /** Files that the real program writes, and that are not simulated. */
+  readonly absentFiles?: readonly string[];
   /** Directories that are empty, or have another mode or owner than usual. */
   readonly directories?: Readonly<Record<string, { readonly mode: number; readonly uid: number }>>;
   /** VOLUME directories: they stay writable when the root file system is read-only. */
@@ -39,6 +41,8 @@ export interface ImageConfig {
 export interface RegistryImage extends ImageConfig {
   readonly id: string;
   readonly digest: string;
+  /** It was asked for by a digest of a real registry, so it may not exist. */
+  readonly isDigestUnchecked?: true;
   /** Compressed size, as it is downloaded. */
   readonly sizeBytes: number;
 }

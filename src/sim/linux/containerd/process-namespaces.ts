@@ -21,9 +21,10 @@ export function pauseRows({ containerd, processes }: NodeProcesses): ProcessRow[
   return [...(containerd?.sandboxes.values() ?? [])].flatMap((sandbox): ProcessRow[] => {
     const shim = shims.get(sandbox.shim);
     if (!sandbox.ready || shim === undefined) return [];
-    const { pausePid: pid, startedAt } = pauseOf(sandbox, shim);
+    const { pausePid: pid, startedAt, namespaces } = pauseOf(sandbox, shim);
+    const innerPid = namespaces.pid === HOST_NAMESPACES.pid ? undefined : 1;
     const ids = { pid, owner: pid, parent: shim.pid, process: `${shim.id}/pause`, pauseOf: sandbox.id };
-    return [{ ...ids, command: '/pause', startedAt, uid: PAUSE_UID, isTool: '' }];
+    return [{ ...ids, innerPid, command: '/pause', startedAt, uid: PAUSE_UID, isTool: '' }];
   });
 }
 

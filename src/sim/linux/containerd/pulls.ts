@@ -8,6 +8,7 @@ import { containerdDisk, imageOf, storeImage } from './containerd-state.ts';
 import { failed, ok } from './cri-responses.ts';
 import { imageRegistry, type LookupResult } from './images.ts';
 import { connectionError, connectToRegistry, type RegistryReply } from './registry-connection.ts';
+import { digestLimits } from './start-limits.ts';
 
 /** Time to get a token and the manifest from a public registry. */
 const RESOLVE_US = 900 * MILLISECOND;
@@ -50,6 +51,7 @@ export function pulled(me: ContainerdMemory, io: Io, image: string): void {
     return;
   }
   const stored = storeImage(containerdDisk(io), found.image);
+  for (const text of digestLimits(found.image)) io.meetLimit(text);
   log(io, 'info', `PullImage "${image}" returns image reference "${stored.id}"`);
   for (const call of takeCalls(me, image)) ok(io, call, { imageRef: stored.id, image: imageOf(io, stored) });
 }

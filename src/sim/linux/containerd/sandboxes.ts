@@ -14,6 +14,7 @@ import {
   type ContainerdDisk,
   containerdDisk,
   newId,
+  type StoredContainer,
   type StoredSandbox,
   sandboxesOfPod,
   sandboxOf,
@@ -135,10 +136,20 @@ export function shimDied(me: ContainerdMemory, io: Io, process: string): void {
     if (sandbox.shim !== process || !sandbox.ready) continue;
     sandbox.ready = false;
     release(io, sandbox);
-    for (const id of disk.bySandbox.get(sandbox.id) ?? []) containerLost(me, io, id);
+    const ids = [...(disk.bySandbox.get(sandbox.id) ?? [])];
+    if (ids.some((id) => outlivesPause(disk.containers.get(id))))
+      io.meetLimit(
+        'not simulated: the grace period of containers whose pause process or shim has died. They are killed at once.',
+      );
+    for (const id of ids) containerLost(me, io, id);
     endCommands(me, io, sandbox);
     notify(me, io, { type: 'SANDBOX_STOPPED', podUid: sandbox.config.uid, id: sandbox.id });
   }
+}
+
+/** A real container dies with the pause process only if it shares its PID namespace. */
+function outlivesPause(container: StoredContainer | undefined): boolean {
+  return container?.state === 'CONTAINER_RUNNING' && container.config.pids !== 'POD';
 }
 
 /** Kills the commands of `kubectl exec` and of probes, and reports their end in place of the shim that has died. */

@@ -23,6 +23,11 @@ function containerLogs(containerd: ContainerdDisk | undefined): Map<string, stri
   return names;
 }
 
+/** The log to which a link in /var/log/containers leads. */
+export function containerLogTarget(containerd: ContainerdDisk | undefined, path: string): string | undefined {
+  return path.startsWith('/var/log/containers/') ? containerLogs(containerd).get(path) : undefined;
+}
+
 /** The paths of the containers' logs. */
 export function containerLogPaths(logs: Logs, containerd: ContainerdDisk | undefined): string[] {
   const known = containerLogs(containerd);

@@ -19,6 +19,8 @@ export interface ProcessRow extends ProcessPart {
   readonly isChild?: true;
   /** Id of the pod sandbox whose pause process it is. */
   readonly pauseOf?: string;
+  /** Seen from the node: its pid in the PID namespace of its container. */
+  readonly innerPid?: number | undefined;
 }
 
 export function processes(run: TaskContext): ProcessRow[] {

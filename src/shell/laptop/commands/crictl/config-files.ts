@@ -41,7 +41,13 @@ const isSet = (value: unknown): boolean =>
 /** A struct of the CRI. @param absent  its fields that are not simulated, separated by spaces */
 function message<T>(name: string, types: { readonly [Field in keyof T]: GoType<T[Field]> }, absent = '') {
   const type = struct<T>(`v1.${name}`, types);
-  const read: (typeof type)['read'] = (value, place) => {
+  // Go matches the names of fields in any case.
+  const names = [...Object.keys(types), ...absent.split(' ')];
+  const exact = (key: string) => names.find((each) => each.toLowerCase() === key.toLowerCase()) ?? key;
+  const read: (typeof type)['read'] = (given, place) => {
+    const value = isRecord(given)
+      ? Object.fromEntries(Object.entries(given).map(([key, item]) => [exact(key), item]))
+      : given;
     const field = absent.split(' ').find((each) => isRecord(value) && isSet(value[each]));
     if (field === undefined) return type.read(value, place);
     throw new CrictlError(`the field ${[...place.fields, field].join('.')} in a file of crictl; remove it`, 64);

@@ -147,8 +147,8 @@ export interface SecurityConfig {
 export interface Expected {
   /** Ports that the pod declares or probes. */
   readonly ports: readonly number[];
-  /** Why the program is expected to finish: it runs in an init container, or in a Job's pod. */
-  readonly ends: 'init' | 'job' | undefined;
+  /** Why the program is expected to finish: it runs in an init container, in a Job's pod, or in an ephemeral container. */
+  readonly ends: 'init' | 'job' | 'debug' | undefined;
 }
 
 export interface RequestedUser {

@@ -14,6 +14,6 @@ export function expectedOf(pod: Pod, spec: Container, kind: ContainerKind): Pick
     if (typeof port === 'number') ports.push(port);
   }
   const isJob = pod.metadata.ownerReferences?.some((owner) => owner.kind === 'Job') === true;
-  const ends = kind === 'init' ? 'init' : isJob && kind === 'main' ? 'job' : undefined;
+  const ends = kind === 'init' ? 'init' : kind === 'ephemeral' ? 'debug' : isJob && kind === 'main' ? 'job' : undefined;
   return ports.length === 0 && ends === undefined ? {} : { expected: { ports: [...new Set(ports)], ends } };
 }

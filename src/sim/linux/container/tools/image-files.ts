@@ -3,6 +3,7 @@
 import { baseName, parentOf } from '../../../lib/paths.ts';
 import type { BaseFile } from '../../../sh/host.ts';
 import { namespaceLink } from '../../../sh/namespace-files.ts';
+import { ShellError } from '../../../sh/task.ts';
 import { cgroupFile, cgroupNames, isCgroup } from '../../cgroups/files.ts';
 import { type ImageConfig, imageRegistry } from '../../containerd/images.ts';
 import type { ContainerContext } from '../container-run.ts';
@@ -10,7 +11,7 @@ import { cgroupsAt } from './container-cgroups.ts';
 import { imageNameAt, imageOf } from './container-image.ts';
 import { descriptorLink } from './descriptor-files.ts';
 import { isKernelDirectory, kernelFile, kernelNames, refuseAbsentFile } from './kernel-files.ts';
-import { isNodeDirectory, nodeFile, nodeNames, refuseAbsentNodeFile } from './node-files.ts';
+import { isNodeDirectory, nodeFile, nodeLink, nodeNames, refuseAbsentNodeFile } from './node-files.ts';
 
 const DIRECTORIES: ReadonlySet<string> = new Set([
   '/', '/bin', '/dev', '/dev/pts', '/dev/shm', '/etc', '/home', '/lib', '/mnt', '/opt', '/proc', '/proc/self', '/proc/sys', '/root', '/run', '/sbin',
@@ -90,6 +91,7 @@ export function imageFile(run: ContainerContext, path: string): BaseFile | undef
     const file = files[place.path]!;
     return typeof file === 'string' ? { text: file, mode: 0o644 } : file;
   }
+  if (place.image?.absentFiles?.includes(place.path)) throw new ShellError(`not simulated: ${place.path}`, 64);
   if (place.root === '') refuseAbsentFile(run, path);
   // After chroot, /proc shows the container's processes.
   if (place.root !== '' || !path.startsWith('/proc/')) refuseAbsentNodeFile(run, path);
@@ -97,9 +99,10 @@ export function imageFile(run: ContainerContext, path: string): BaseFile | undef
   return isBinary ? { text: '', mode: 0o755 } : undefined;
 }
 
-/** Only logs are links in the simulated images. */
+/** Only logs are links, in the simulated images and on the node. */
 export function imageLink(run: ContainerContext, path: string): string | undefined {
-  if (!path.startsWith('/var/log/')) return undefined;
+  const ofNode = nodeLink(run, path);
+  if (ofNode !== undefined || !path.startsWith('/var/log/')) return ofNode;
   const place = placeOf(run, path);
   const file = place.image?.files[place.path];
   return typeof file === 'object' && !isCovered(run, place) ? file.target : undefined;

@@ -11,7 +11,13 @@ import { isWithin } from '../../../lib/paths.ts';
 import { ShellError } from '../../../sh/task.ts';
 import { isCgroupPath } from '../../cgroups/files.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../../containerd/containerd-state.ts';
-import { containerLogPaths, containerLogText, SYSLOG, syslogText } from '../../systemd/log-files.ts';
+import {
+  containerLogPaths,
+  containerLogTarget,
+  containerLogText,
+  SYSLOG,
+  syslogText,
+} from '../../systemd/log-files.ts';
 import { journalOf, type Logs } from '../../systemd/systemd-units.ts';
 import type { ContainerContext } from '../container-run.ts';
 import { SHARED_NAMES, sharedKernelFile } from './kernel-files.ts';
@@ -42,6 +48,11 @@ export function nodeFile(run: ContainerContext, path: string): string | undefine
   return source === SYSLOG
     ? syslogText(io.host, logs, journalOf(logs, undefined))
     : containerLogText(logs, containerdOf(io), source);
+}
+
+/** The target of a link in the node's /var/log/containers. It leads nowhere unless the container has /var/log/pods too. */
+export function nodeLink({ io }: ContainerContext, path: string): string | undefined {
+  return path.endsWith('.log') ? containerLogTarget(containerdOf(io), io.sourceOf(path)) : undefined;
 }
 
 /** The paths of a process outside of containers are not mounts of the node. */

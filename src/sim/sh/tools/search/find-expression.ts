@@ -30,13 +30,15 @@ export class Unsimulated extends Error {}
 
 const names = (list: string) => new Set(list.split(' ').map((name) => `-${name}`));
 const WITH_VALUE = names(
-  'name iname path ipath wholename iwholename regex type perm mtime atime ctime mmin amin cmin newer user group size links inum samefile',
+  'name iname path ipath wholename iwholename regex type perm mtime ctime mmin cmin newer user group size links inum samefile',
 );
-const GNU_WITH_VALUE = names('iregex lname xtype uid gid anewer cnewer newermt newerat newerct printf');
+const GNU_WITH_VALUE = names('iregex lname xtype uid gid cnewer newermt newerct printf');
 const PLAIN = names('print print0 delete empty prune quit true false executable readable writable ls');
 const GNU_PLAIN = names('nouser nogroup');
 const SETTINGS = names('depth xdev mount follow noleaf nowarn warn ignore_readdir_race');
-const UNSIMULATED = names('ok okdir daystart fls fprint fprint0 fprintf fstype used context ilname files0-from D');
+const UNSIMULATED = names(
+  'ok atime amin anewer newerat okdir daystart fls fprint fprint0 fprintf fstype used context ilname files0-from D',
+);
 export const ACTIONS = names('print print0 printf delete quit ls');
 const ALWAYS: FindTest = { k: 'and', parts: [] };
 const MAX_NESTING = 200;
@@ -102,7 +104,7 @@ function primary(parser: Parser): FindTest {
   if (word === '-delete') settings.set('-depth', '');
   if (PLAIN.has(word) || (isGnu && GNU_PLAIN.has(word))) return { k: 'test', name: word, value: '' };
   const isSetting = word === '-maxdepth' || word === '-mindepth' || (isGnu && word === '-regextype');
-  if (UNSIMULATED.has(word) && (isGnu || word === '-ok')) throw new Unsimulated(`find ${word}`);
+  if (UNSIMULATED.has(word) && (isGnu || /^-(ok|atime|amin)$/.test(word))) throw new Unsimulated(`find ${word}`);
   if (!isSetting && !WITH_VALUE.has(word) && !(isGnu && GNU_WITH_VALUE.has(word))) {
     const hint =
       stat(run, word) === undefined

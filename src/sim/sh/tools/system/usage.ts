@@ -97,6 +97,7 @@ Uid:\t${four(row.uid)}
 Gid:\t${four(gid)}
 FDSize:\t64
 Groups:\t${groups.join(' ')} 
+NSpid:\t${row.pid}${row.innerPid === undefined ? '' : `\t${row.innerPid}`}
 VmSize:\t${String(row.virtualKb).padStart(8)} kB
 VmRSS:\t${String(row.residentKb).padStart(8)} kB
 Threads:\t1
