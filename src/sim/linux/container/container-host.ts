@@ -18,6 +18,7 @@ import { awaitsMemory, heldBytes } from '../../sh/memory.ts';
 import type { Stream } from '../../sh/task.ts';
 import type { Commands } from '../../sh/tool.ts';
 import { MEMINFO, meminfoText, totalMemoryBytes } from '../cgroups/usage.ts';
+import { SYSLOG } from '../systemd/log-files.ts';
 import { uncheckedNetwork } from './app-armor.ts';
 import { callProblem, fileProblem } from './confinement.ts';
 import { containerConfigOf, runOutOfMemory, takeMemory, takenBytes } from './container-process.ts';
@@ -67,6 +68,7 @@ function portOn(io: Io): Omit<Host, Exclude<keyof Io, 'readFile' | 'watchFiles' 
     },
     remove,
     watchFiles(path) {
+      if (io.sourceOf(path) === SYSLOG) io.meetLimit("not simulated: following the node's syslog from a container");
       // A file in /var/log/containers changes together with the log that it stands for.
       io.watchFiles(io.sourceOf(path).startsWith('/var/log/containers/') ? `${parentOf(parentOf(path))}/pods` : path);
     },
