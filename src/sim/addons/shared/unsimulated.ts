@@ -3,6 +3,7 @@
 import type { KubeObject } from '../../k8s/api/types.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { AppResponse } from '../../lib/network/http.ts';
+import { steadyRegex } from '../../lib/regex/steady-regex.ts';
 
 /** The API server ends the limit when the object is edited, so call this after each change. @param what  follows `not simulated: ` */
 export function reportLimit(io: Io, { kind, metadata }: KubeObject, what: string): void {
@@ -17,5 +18,5 @@ export function refusal(what: string): AppResponse {
 /** @param names  separated by white space; `*` stands for any text */
 export function namePattern(names: string): RegExp {
   const choices = names.trim().split(/\s+/);
-  return new RegExp(`^(${choices.join('|').replaceAll('.', '\\.').replaceAll('*', '.*')})$`);
+  return steadyRegex(`^(${choices.join('|').replaceAll('.', '\\.').replaceAll('*', '.*')})$`);
 }
