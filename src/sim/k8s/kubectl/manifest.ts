@@ -123,25 +123,15 @@ export function parseManifests(content: string, source: string, validate = false
   return [...manifestsIn(content, source, validate)].map(orThrow);
 }
 
-/** Unlike kubectl, kustomize adds no line break to a file that ends without one, so a block scalar at its end gets none. */
-export function parseManifestsAsWritten(content: string, source: string): Manifest[] {
-  return [...manifestsIn(content, source, false, !content.endsWith('\n'))].map(orThrow);
-}
-
 function orThrow(found: Manifest | KubectlError): Manifest {
   if (found instanceof KubectlError) throw found;
   return found;
 }
 
 /** After an object that cannot be decoded, reading continues; after a syntax error, it stops. */
-function* manifestsIn(
-  content: string,
-  source: string,
-  validate: boolean,
-  endsOpen = false,
-): Generator<Manifest | KubectlError> {
+function* manifestsIn(content: string, source: string, validate: boolean): Generator<Manifest | KubectlError> {
   if (content.length > MAX_YAML_BYTES) throw new RawExit(`${YAML_TOO_LARGE}; split ${source}`, 64);
-  for (const part of documentsOf(withoutByteOrderMark(content).replace(/\p{Cs}/gu, '\uFFFD'), source, endsOpen)) {
+  for (const part of documentsOf(withoutByteOrderMark(content).replace(/\p{Cs}/gu, '\uFFFD'), source)) {
     if (part === null || part === undefined) continue;
     if (validate) {
       const problem = problemsOf(part);
@@ -156,7 +146,7 @@ function* manifestsIn(
   }
 }
 
-function* documentsOf(content: string, source: string, endsOpen = false): Generator<unknown> {
+function* documentsOf(content: string, source: string): Generator<unknown> {
   const looksLikeJson = /^\s*\{/.test(content);
   const values = looksLikeJson ? jsonDocuments(content) : undefined;
   if (values !== undefined) {
@@ -165,7 +155,7 @@ function* documentsOf(content: string, source: string, endsOpen = false): Genera
     return;
   }
   const problem = looksLikeJson ? jsonSyntaxError(content) : undefined;
-  for (const document of yamlDocuments(content, source, endsOpen)) {
+  for (const document of yamlDocuments(content, source)) {
     try {
       yield parseYaml(document);
     } catch (error) {
@@ -184,11 +174,9 @@ function isDeeperThan(depth: number, value: unknown): boolean {
   return depth < 0 || Object.values(value).some((item) => isDeeperThan(depth - 1, item));
 }
 
-function* yamlDocuments(content: string, source: string, endsOpen = false): Generator<string> {
+function* yamlDocuments(content: string, source: string): Generator<string> {
   const { documents, error } = splitYamlDocuments(content);
-  yield* documents.map((each, index) =>
-    endsOpen && index === documents.length - 1 && content.endsWith(each.slice(0, -1)) ? each.slice(0, -1) : each,
-  );
+  yield* documents;
   if (error !== undefined) throw new KubectlError(`error parsing ${source}: ${error}`);
 }
 

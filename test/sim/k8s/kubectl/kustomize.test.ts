@@ -5,18 +5,23 @@ import { KubectlError } from '../../../../src/sim/k8s/kubectl/errors.ts';
 import { buildKustomization } from '../../../../src/sim/k8s/kubectl/kustomize/build.ts';
 import { done } from '../../../../src/sim/k8s/kubectl/task.ts';
 
-const [shared, ...cases] = readFileSync(new URL('recorded-components.txt', import.meta.url), 'utf8')
-  .split(/^=== /m)
-  .slice(1)
-  .map((block) => {
-    const [input = '', output] = block.split(/^<<<\n/m);
-    const [name = '', ...files] = input.split(/^>>> /m);
-    const entries = files.map((file): [string, string] => {
-      const [path, ...lines] = file.replace(/\\\n$/, '').split('\n');
-      return [`/k/${path}`, lines.join('\n')];
+function recorded(file: string) {
+  const [shared, ...cases] = readFileSync(new URL(file, import.meta.url), 'utf8')
+    .split(/^=== /m)
+    .slice(1)
+    .map((block) => {
+      const [input = '', output] = block.split(/^<<<\n/m);
+      const [name = '', ...files] = input.split(/^>>> /m);
+      const entries = files.map((file): [string, string] => {
+        const [path, ...lines] = file.replace(/\\\n$/, '').split('\n');
+        return [`/k/${path}`, lines.join('\n')];
+      });
+      return { name: name.trim(), files: entries, output };
     });
-    return { name: name.trim(), files: entries, output };
-  });
+  return cases.map((each) => ({ ...each, files: new Map([...(shared?.files ?? []), ...each.files]) }));
+}
+
+const cases = ['recorded-components.txt', 'recorded-overlays.txt'].flatMap(recorded);
 
 function printed(files: ReadonlyMap<string, string>): string {
   const namesIn = (directory: string) =>
@@ -42,7 +47,7 @@ function printed(files: ReadonlyMap<string, string>): string {
 }
 
 test.each(cases)('$name', ({ files, output }) => {
-  expect(printed(new Map([...(shared?.files ?? []), ...files]))).toBe(output);
+  expect(printed(files)).toBe(output);
 });
 
 test.each([
@@ -50,7 +55,7 @@ test.each([
   ['{ name: settings }', 'Name:"settings", Namespace:""} exists; behavior must be merge or replace'],
 ])('the generator %s is refused', (generator, message) => {
   const top = `{ resources: [../base], configMapGenerator: [${generator}] }`;
-  expect(printed(new Map([...(shared?.files ?? []), ['/k/top/kustomization.yaml', top]]))).toContain(message);
+  expect(printed(new Map([...(cases[0]?.files ?? []), ['/k/top/kustomization.yaml', top]]))).toContain(message);
 });
 
 const times = <T>(count: number, make: (index: number) => T) =>
@@ -84,7 +89,8 @@ test('components and bases may be used many times', () => {
   expect(printed(overlays(6)).match(/name: [ab]{6}m/g)).toHaveLength(64);
 });
 
-const doubling = (index: number) => `{ op: copy, from: /metadata, path: /metadata/copy${index} }`;
+const doubling = (index: number) =>
+  index === 0 ? '{ op: add, path: /x, value: [] }' : '{ op: copy, from: /x, path: /x/- }';
 
 test.each([
   ['components that double at each of 30 levels', components(30)],

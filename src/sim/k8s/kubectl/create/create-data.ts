@@ -21,7 +21,7 @@ import type { Task } from '../task.ts';
 /** The parts of a session that a generator uses. */
 type Source = Pick<Session, 'command' | 'flags'> & { readonly context: Pick<CommandContext, 'cwd' | 'env' | 'fs'> };
 
-export function* configMapOf(session: Source, name: string): Task<JsonObject> {
+function* configMapOf(session: Source, name: string): Task<JsonObject> {
   const data = yield* collect(
     session,
     (key) => {
@@ -47,7 +47,7 @@ function inBase64(entries: readonly (readonly [key: string, content: string])[])
   return new Map(entries.map(([key, content]) => [key, bytesToBase64(bytesOf(content))]));
 }
 
-export function* secretOf(session: Source, name: string): Task<JsonObject> {
+function* secretOf(session: Source, name: string): Task<JsonObject> {
   const { flags } = session;
   const flavour = session.command.split(' ').at(-1);
   if (flavour === 'tls') return yield* tlsSecret(session, name);
@@ -117,9 +117,15 @@ function* tlsSecret(session: Source, name: string): Task<JsonObject> {
 
 /** With --append-hash, appends a hash of the content to the name. @source kubectl/pkg/util/hash */
 export function withContentHash(object: JsonObject): JsonObject {
-  const { kind, type, data = null, metadata } = object;
+  const { kind, type, data = null, binaryData, metadata } = object;
   const name = nameOf(object);
-  const content = { data, kind, name, ...(kind === 'Secret' && { type: type ?? '' }) };
+  const content = {
+    ...(binaryData !== undefined && { binaryData }),
+    data,
+    kind,
+    name,
+    ...(kind === 'Secret' && { type: type ?? '' }),
+  };
   const digest = bytesToHex(sha256(utf8ToBytes(goJson(content)))).slice(0, 10);
   const letters: Readonly<Record<string, string>> = { 0: 'g', 1: 'h', 3: 'k', a: 'm', e: 't' };
   const suffix = digest.replace(/[013ae]/g, (digit) => letters[digit] ?? digit);

@@ -9,7 +9,6 @@ import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { isWithin } from '../../../lib/paths.ts';
 import { parseYaml } from '../../../lib/yaml/values.ts';
 import { KubectlError, notSimulated } from '../errors.ts';
-import { parseManifestsAsWritten } from '../manifest.ts';
 import { toYaml } from '../output/yaml.ts';
 import { resolvePath } from '../paths.ts';
 import type { Task } from '../task.ts';
@@ -24,6 +23,7 @@ import {
   readFile,
   wrapping,
 } from './kustomization.ts';
+import { manifestsIn, withNulls, withTexts } from './manifests.ts';
 import { withReferences } from './references.ts';
 import { type BuiltResource, clashIn, idOf, resourceOf } from './resources.ts';
 import { transformed } from './transformers.ts';
@@ -56,10 +56,10 @@ export function* buildKustomization(context: BuildContext, directory: string): T
   );
   const items = gathered.map(withHash);
   return items
-    .map((item) => withReferences(item, items, budget))
+    .map((item) => withTexts(withReferences(item, items, budget), 'annotations'))
     .filter((object) => ['', 'false'].includes(text(object, 'metadata', 'annotations', LOCAL_CONFIG)))
     .sort(inOrderOfCreation)
-    .map(toYaml)
+    .map((object) => toYaml(withNulls(object)))
     .join('---\n');
 }
 
@@ -105,10 +105,14 @@ function* withResource(place: Place, entry: string, items: Gathered): Task<Gathe
   else if (yield* place.fs.isDirectory(path)) asFile += `'${path}' must resolve to a file`;
   else if (!isWithin(path, place.cwd)) asFile += outsideRootError(path, place.cwd);
   else {
-    const found = parseManifestsAsWritten(yield* readFile(place, entry), entry).map(({ object }) => resourceOf(object));
-    const clash = clashIn([...items, ...found]);
-    if (clash === undefined) return [...items, ...found];
-    asFile = `merging resources from '${entry}': ${clash}`;
+    const found = manifestsIn(yield* readFile(place, entry), entry);
+    if (typeof found === 'string') asFile += found;
+    else {
+      const all = [...items, ...found.map((object) => resourceOf(object))];
+      const clash = clashIn(all);
+      if (clash === undefined) return all;
+      asFile = `merging resources from '${entry}': ${clash}`;
+    }
   }
   return yield* wrapping(withBase(place, entry, items), (message) => `accumulation err='${asFile}': ${message}`);
 }
@@ -169,7 +173,11 @@ function downloaded(context: BuildContext, url: string): BuiltResource[] {
     if (content === undefined) throw notSimulated('kustomizations from the Internet');
     return content;
   };
-  if (/\.ya?ml$/.test(url)) return parseManifestsAsWritten(read(url), url).map(({ object }) => resourceOf(object));
+  if (/\.ya?ml$/.test(url)) {
+    const found = manifestsIn(read(url), url);
+    if (typeof found === 'string') throw new KubectlError(found);
+    return found.map((object) => resourceOf(object));
+  }
   const [, repository, path, ref = 'master'] = ON_GITHUB.exec(url) ?? [];
   if (repository === undefined) throw notSimulated('kustomizations from the Internet');
   const directory = `https://raw.githubusercontent.com/${repository}/${ref}/${path}`;

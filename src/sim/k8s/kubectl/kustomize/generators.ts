@@ -1,24 +1,26 @@
 /**
  * `configMapGenerator` and `secretGenerator`.
- * @source sigs.k8s.io/kustomize/api/internal/generators, api/resmap/reswrangler.go appendReplaceOrMerge, api/hasher
+ * @source sigs.k8s.io/kustomize/api/internal/generators, api/resmap/reswrangler.go appendReplaceOrMerge, api/kv/kv.go, api/hasher
  */
 
+import { bytesToBase64 } from '../../../lib/base64.ts';
+import { bytesOf, withoutByteOrderMark } from '../../../lib/bytes.ts';
 import { compareText, nameOf, objects, record, text, texts, withField } from '../../../lib/fields.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
-import { isWithin } from '../../../lib/paths.ts';
-import { configMapOf, secretOf, withContentHash } from '../create/create-data.ts';
+import { baseName } from '../../../lib/paths.ts';
+import { textOfUtf8 } from '../../../lib/utf8.ts';
+import { withContentHash } from '../create/create-data.ts';
 import { KubectlError } from '../errors.ts';
-import { Flags, parseSpecs } from '../flags.ts';
-import { resolvePath } from '../paths.ts';
 import type { Task } from '../task.ts';
 import type { BuildBudget } from './budget.ts';
-import { type BuildContext, outsideRootError } from './kustomization.ts';
+import { type BuildContext, readFile, wrapping } from './kustomization.ts';
 import { type BuiltResource, hasHadId, idOf, idText, renamed, resourceOf } from './resources.ts';
-import { merged } from './transformers.ts';
+
+type Pair = readonly [key: string, value: string];
 
 const GENERATORS = [
-  ['configMapGenerator', configMapOf],
-  ['secretGenerator', secretOf],
+  ['configMapGenerator', 'ConfigMap'],
+  ['secretGenerator', 'Secret'],
 ] as const;
 
 export function* withGenerated(
@@ -28,10 +30,10 @@ export function* withGenerated(
   budget: BuildBudget,
 ): Task<readonly BuiltResource[]> {
   let items = gathered;
-  for (const [field, make] of GENERATORS)
+  for (const [field, kind] of GENERATORS)
     for (const entry of objects(spec, field)) {
       budget.spendOnNames(items);
-      let object = yield* generated(context, entry, make);
+      let object = yield* generated(context, entry, kind);
       const options = [record(spec, 'generatorOptions'), record(entry, 'options')];
       const isSet = (option: string) => options.some((each) => each[option] === true);
       for (const each of options)
@@ -43,34 +45,63 @@ export function* withGenerated(
   return items;
 }
 
-function* generated(context: BuildContext, entry: JsonObject, make: typeof configMapOf): Task<JsonObject> {
-  const envs = [...texts(entry, 'envs'), ...[text(entry, 'env')].filter(Boolean)];
-  const files = texts(entry, 'files');
-  checkSources(context, 'env source files', envs);
-  checkSources(context, 'file sources', files);
-  const from = function* (sources: Readonly<Record<string, readonly string[]>>) {
-    const flags = new Flags(parseSpecs("from-literal=[] from-file=[] from-env-file=[] type='Opaque'"));
-    const type = text(entry, 'type');
-    for (const [name, values] of Object.entries({ ...sources, type: type === '' ? [] : [type] }))
-      for (const value of values) flags.set(flags.find(name)!, value);
-    return yield* make({ context, flags, command: '' }, text(entry, 'name'));
-  };
-  // kubectl create refuses environment files together with other sources, a generator does not.
-  const object = yield* from({ 'from-literal': texts(entry, 'literals').map(withoutQuotes), 'from-file': files });
-  const whole = envs.length > 0 ? withData(object, yield* from({ 'from-env-file': envs })) : object;
-  return whole['kind'] === 'Secret' ? { type: 'Opaque', data: {}, ...whole } : whole;
+function* generated(context: BuildContext, entry: JsonObject, kind: 'ConfigMap' | 'Secret'): Task<JsonObject> {
+  const name = text(entry, 'name');
+  if (name === '') throw new KubectlError('a configmap must have a name');
+  let object: JsonObject = { apiVersion: 'v1', kind, metadata: { name } };
+  const [plain, encoded] = [new Map<string, string>(), new Map<string, string>()];
+  for (const [key, value] of yield* pairsOf(context, entry)) {
+    if (plain.has(key) || encoded.has(key))
+      throw new KubectlError(`configmap ${name} illegally repeats the key \`${key}\``);
+    if (kind === 'ConfigMap' && textOfUtf8(bytesOf(value)) !== undefined) plain.set(key, value);
+    else encoded.set(key, inBase64Lines(value));
+  }
+  if (kind === 'Secret') object = { ...object, type: text(entry, 'type') || 'Opaque', data: {} };
+  const [data, binaryData] = (kind === 'Secret' ? [encoded, plain] : [plain, encoded]).map(Object.fromEntries);
+  return withData(object, { data, binaryData });
 }
 
-const withoutQuotes = (literal: string) => literal.replace(/^([^=]*=)(["'])(.*)\2$/s, '$1$3');
+/** The line breaks are part of the value, so they change the hash. */
+function inBase64Lines(content: string): string {
+  const encoded = bytesToBase64(bytesOf(content));
+  return encoded.length < 70 ? encoded : encoded.replace(/.{1,70}/g, '$&\n');
+}
 
-function checkSources(context: BuildContext, what: string, sources: readonly string[]): void {
-  for (const source of sources) {
-    const file = resolvePath(context, source.slice(source.indexOf('=') + 1));
-    if (!isWithin(file, context.cwd))
-      throw new KubectlError(
-        `loading KV pairs: ${what}: [${sources.join(' ')}]: ${outsideRootError(file, context.cwd)}`,
-      );
+function* pairsOf(context: BuildContext, entry: JsonObject): Task<Pair[]> {
+  const envs = [...texts(entry, 'envs'), ...[text(entry, 'env')].filter(Boolean)];
+  const [literals, files] = [texts(entry, 'literals'), texts(entry, 'files')];
+  const failure = (what: string, all: readonly string[]) => (message: string) =>
+    `loading KV pairs: ${what} [${all.join(' ')}]: ${message}`;
+  const groups: Pair[][] = [];
+  for (const file of envs) {
+    const content = yield* wrapping(readFile(context, file), failure('env source files:', envs));
+    const lines = withoutByteOrderMark(content)
+      .split(/\r?\n|\r$/)
+      .map((line) => line.trimStart());
+    groups.push(lines.filter((line) => /^[^#=]/.test(line)).map(pairOf));
   }
+  for (const literal of literals) {
+    if (literal.indexOf('=') < 1)
+      throw new KubectlError(
+        failure('literal sources', literals)(`invalid literal source ${literal}, expected key=value`),
+      );
+    const [key, value] = pairOf(literal);
+    groups.push([[key, value.replace(/^(["'])(.*)\1$/s, '$2')]]);
+  }
+  for (const source of files) {
+    const [key, file] = source.includes('=') ? pairOf(source) : [baseName(source), source];
+    groups.push([[key, yield* wrapping(readFile(context, file), failure('file sources:', files))]]);
+  }
+  return groups.flat();
+}
+
+function pairOf(line: string): Pair {
+  const [key = '', ...value] = line.split('=');
+  return [key, value.join('=')];
+}
+
+function merged(object: JsonObject, path: readonly string[], more: JsonObject): JsonObject {
+  return Object.keys(more).length === 0 ? object : withField(object, path, { ...record(object, ...path), ...more });
 }
 
 function withData(object: JsonObject, more: JsonObject): JsonObject {

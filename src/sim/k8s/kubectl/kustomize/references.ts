@@ -1,92 +1,72 @@
 /**
  * Lets references follow the objects that were renamed or moved. It runs once, at the end of a build.
- * @source sigs.k8s.io/kustomize/api/filters/nameref/nameref.go, api/internal/konfig/builtinpluginconsts/namereference.go
+ * @source sigs.k8s.io/kustomize/api/filters/nameref/nameref.go
  */
 
-import { objects, text } from '../../../lib/fields.ts';
+import { has, objects, text } from '../../../lib/fields.ts';
 import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
+import { KubectlError } from '../errors.ts';
 import type { BuildBudget } from './budget.ts';
-import { type BuiltResource, idOf, idsOf, isClusterScoped, namespaceOf, type ResourceId } from './resources.ts';
-
-/** Fields with name references. In NAMED_BELOW, the name is in the field's `name`; in NAMED_IN, it is the field's own value. */
-const NAMED_BELOW: Readonly<Record<string, string>> = {
-  configMap: 'ConfigMap',
-  configMapRef: 'ConfigMap',
-  configMapKeyRef: 'ConfigMap',
-  secret: 'Secret',
-  secretRef: 'Secret',
-  secretKeyRef: 'Secret',
-  imagePullSecrets: 'Secret',
-  service: 'Service',
-};
-const NAMED_IN: Readonly<Record<string, string>> = {
-  secretName: 'Secret',
-  serviceAccountName: 'ServiceAccount',
-  claimName: 'PersistentVolumeClaim',
-  serviceName: 'Service',
-  priorityClassName: 'PriorityClass',
-  storageClassName: 'StorageClass',
-  ingressClassName: 'IngressClass',
-  volumeName: 'PersistentVolume',
-  policyName: 'ValidatingAdmissionPolicy',
-};
-const WITHOUT_REFERENCES = ['metadata', 'data', 'stringData', 'binaryData'];
+import { REFERENCES } from './builtin-fields.ts';
+import { type FieldRule, isOfType, rewritten, type TypePattern } from './field-rules.ts';
+import { type BuiltResource, idOf, idsOf, idText, isClusterScoped, namespaceOf, type ResourceId } from './resources.ts';
 
 export function withReferences(
   referrer: BuiltResource,
   items: readonly BuiltResource[],
   budget: BuildBudget,
 ): JsonObject {
-  const referred = (kind: unknown, name: string, namespace?: unknown) => {
+  const follow = (value: unknown, types: readonly TypePattern[]): unknown => {
+    if (Array.isArray(value)) return value.map((each) => follow(each, types));
     budget.spendOnSearch(items);
-    const named = items.filter(({ earlierIds }) => earlierIds.some((id) => id.kind === kind && id.name === name));
+    const name = isRecord(value) ? text(value, 'name') : value;
+    const named = items.filter(
+      ({ earlierIds }) =>
+        earlierIds.some((id) => id.name === name) && types.every((type) => earlierIds.some((id) => isOfType(id, type))),
+    );
     const reachable = named.filter((item) => isReachable(referrer.object, idOf(item.object)));
-    return closestOf(referrer, typeof namespace === 'string' ? inNamespace(reachable, namespace) : reachable);
-  };
-  const follow = (value: unknown, above: string): unknown => {
-    if (Array.isArray(value)) return value.map((each) => follow(each, above));
-    if (!isRecord(value)) return value;
+    if (!isRecord(value)) return onlyOne(closestOf(referrer, reachable), (id) => id.name)?.name ?? value;
     // A subject and the Service of a webhook also name their namespace.
-    if (above === 'subjects' || (above === 'service' && referrer.object['webhooks'] !== undefined)) {
-      const id = referred(above === 'service' ? 'Service' : 'ServiceAccount', text(value, 'name'), value['namespace']);
-      return id ? { ...value, name: id.name, ...(id.namespace !== '' && { namespace: id.namespace }) } : value;
-    }
-    const entries = Object.entries(value).map(([key, inner]) => {
-      if (typeof inner !== 'string') return [key, follow(inner, key)];
-      const kind = key === 'name' ? (NAMED_BELOW[above] ?? (above.endsWith('Ref') && value['kind'])) : NAMED_IN[key];
-      return [key, (kind && referred(kind, inner)?.name) || inner];
-    });
-    return Object.fromEntries(entries);
+    const isThere = namespaceTest(value, referrer, items);
+    const id = onlyOne(closestOf(referrer, reachable.filter(isThere)), (each) => `${each.namespace}/${each.name}`);
+    return id ? { ...value, name: id.name, ...(id.namespace !== '' && { namespace: id.namespace }) } : value;
   };
-  return Object.fromEntries(
-    Object.entries(referrer.object).map(([key, value]) => [
-      key,
-      WITHOUT_REFERENCES.includes(key) ? value : follow(value, key),
-    ]),
+  return REFERENCES.reduce(
+    (object, { target, fields }) =>
+      rewritten(object, fields, (value, rule) => follow(value, [target, ...statedType(object, rule)])),
+    referrer.object,
   );
 }
+
+/** Only a binding's `roleRef` is asked for its kind, and only if it also names its group. */
+function statedType(object: JsonObject, { path }: FieldRule): TypePattern[] {
+  if (path !== 'roleRef/name' || !has(object, 'roleRef', 'apiGroup')) return [];
+  return [{ group: text(object, 'roleRef', 'apiGroup'), version: '', kind: text(object, 'roleRef', 'kind') }];
+}
+
+const isNear = (from: ResourceId, to: ResourceId) =>
+  isClusterScoped(from) || isClusterScoped(to) || namespaceOf(from) === namespaceOf(to);
+
+const hasAccountsIn = (binding: JsonObject, namespace: string) =>
+  objects(binding, 'subjects').some((each) => each['kind'] === 'ServiceAccount' && each['namespace'] === namespace);
 
 /** A reference stays in its namespace, unless it is a subject of a binding. */
-function isReachable(referrer: JsonObject, to: ResourceId): boolean {
-  const from = idOf(referrer);
-  if (isClusterScoped(from) || isClusterScoped(to) || namespaceOf(from) === namespaceOf(to)) return true;
-  return (
-    to.kind === 'ServiceAccount' && objects(referrer, 'subjects').some((each) => each['namespace'] === to.namespace)
-  );
+const isReachable = (referrer: JsonObject, to: ResourceId) =>
+  isNear(idOf(referrer), to) || (to.kind === 'ServiceAccount' && hasAccountsIn(referrer, to.namespace));
+
+/** The reference means the objects that began in its namespace. If none of any kind did, it means those that are in it now. */
+function namespaceTest(reference: JsonObject, { object }: BuiltResource, items: readonly BuiltResource[]) {
+  if (reference['namespace'] === undefined) return () => true;
+  const wasIn = (index: number) => (item: BuiltResource) => {
+    const id = idsOf(item).at(index);
+    return id !== undefined && namespaceOf(id) === text(reference, 'namespace');
+  };
+  const isVisible = (to: ResourceId) => isNear(idOf(object), to) || hasAccountsIn(object, to.namespace);
+  return wasIn(items.some((item) => wasIn(0)(item) && isVisible(idOf(item.object))) ? 0 : -1);
 }
 
-/** Those that began in the namespace, or else those that are in it now. */
-function inNamespace(items: readonly BuiltResource[], namespace: string): BuiltResource[] {
-  const at = (index: number) =>
-    items.filter((item) => {
-      const id = idsOf(item).at(index);
-      return id !== undefined && namespaceOf(id) === namespace;
-    });
-  return at(0).length > 0 ? at(0) : at(-1);
-}
-
-/** Of several copies of one object, the one that has got the same prefixes and suffixes as the referrer. */
-function closestOf(referrer: BuiltResource, candidates: readonly BuiltResource[]): ResourceId | undefined {
+/** Of several copies of one object, those that have got the same prefixes and suffixes as the referrer. */
+function closestOf(referrer: BuiltResource, candidates: readonly BuiltResource[]): ResourceId[] {
   const endsAlike = (a: readonly string[], b: readonly string[], allowsNone: boolean) =>
     a.length === 0 || b.length === 0
       ? allowsNone || a.length === b.length
@@ -98,5 +78,12 @@ function closestOf(referrer: BuiltResource, candidates: readonly BuiltResource[]
         ({ prefixes, suffixes }) =>
           endsAlike(prefixes, referrer.prefixes, allowsNone) && endsAlike(suffixes, referrer.suffixes, allowsNone),
       );
-  return left[0] && idOf(left[0].object);
+  return left.map(({ object }) => idOf(object));
+}
+
+/** Several candidates are an error, unless the reference would be the same for all. */
+function onlyOne(ids: readonly ResourceId[], referenceTo: (id: ResourceId) => string): ResourceId | undefined {
+  if (new Set(ids.map(referenceTo)).size > 1)
+    throw new KubectlError(`found multiple possible referrals: ${ids.map(idText).join(', ')}`);
+  return ids[0];
 }

@@ -5,7 +5,6 @@
 
 import { nameOf, text } from '../../../lib/fields.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
-import { kindOf } from '../../api/kinds.ts';
 
 export interface ResourceId {
   readonly group: string;
@@ -45,9 +44,18 @@ export function renamed(item: BuiltResource, object: JsonObject): BuiltResource 
   return { ...item, object, earlierIds: idsOf(item) };
 }
 
-export function isClusterScoped({ group, kind, version }: ResourceId): boolean {
-  return kindOf(group === '' ? version : `${group}/${version}`, kind)?.namespaced === false;
-}
+/** kustomize knows the types of Kubernetes 1.21. It takes every other type for a namespaced one, and replaces its lists whole. */
+const CLUSTER_SCOPED = new Set(
+  `Namespace Node PersistentVolume ComponentStatus ClusterRole ClusterRoleBinding CustomResourceDefinition APIService
+  MutatingWebhookConfiguration ValidatingWebhookConfiguration CertificateSigningRequest IngressClass RuntimeClass
+  PodSecurityPolicy PriorityClass StorageClass CSIDriver CSINode VolumeAttachment`.split(/\s+/),
+);
+const NEWER_KINDS = /AdmissionPolicy|^(FlowSchema|PriorityLevelConfiguration|Resource(Claim|Slice)|DeviceClass)/;
+
+export const isKnownType = ({ group, kind, version }: ResourceId) =>
+  /^v1(beta1)?$/.test(version) && /^[^.]*$|\.k8s\.io$/.test(group) && !NEWER_KINDS.test(kind);
+
+export const isClusterScoped = (id: ResourceId) => CLUSTER_SCOPED.has(id.kind) && isKnownType(id);
 
 export const namespaceOf = (id: ResourceId) => (isClusterScoped(id) ? '' : id.namespace || 'default');
 
@@ -62,12 +70,17 @@ export function idText({ group, kind, name, namespace, version }: ResourceId): s
   return `${kind || '[noKind]'}.${version || '[noVer]'}.${group || '[noGrp]'}/${name || '[noName]'}.${namespace || '[noNs]'}`;
 }
 
-/** @returns kustomize's error if two of them have the same id */
-export function clashIn(items: readonly BuiltResource[]): string | undefined {
+export function repeatedId(items: readonly BuiltResource[]): ResourceId | undefined {
   const seen = new Set<string>();
   for (const id of items.map(({ object }) => idOf(object))) {
-    if (seen.has(keyOf(id))) return `may not add resource with an already registered id: ${idText(id)}`;
+    if (seen.has(keyOf(id))) return id;
     seen.add(keyOf(id));
   }
   return undefined;
+}
+
+/** @returns kustomize's error if two of them have the same id */
+export function clashIn(items: readonly BuiltResource[]): string | undefined {
+  const id = repeatedId(items);
+  return id && `may not add resource with an already registered id: ${idText(id)}`;
 }
