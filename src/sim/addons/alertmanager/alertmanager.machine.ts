@@ -1,5 +1,5 @@
 /**
- * Alertmanager: groups the alerts of Prometheus, drops silenced ones, and notifies the receivers. Models prometheus/alertmanager v0.
+ * Alertmanager: groups the alerts of Prometheus, drops silenced and inhibited ones, and notifies the receivers. Models prometheus/alertmanager v0.
  *
  * Each alert joins one group for each route that it matches. A timer per group decides when to notify: first after `group_wait`, then every
  * `group_interval`. A receiver gets a notification only if the group has changed or `repeat_interval` has passed, and never a silenced alert. Only
@@ -18,9 +18,19 @@ import { formatMilliTime, parseTime } from '../../lib/time/time.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { type Labels, labelsKey, pick } from '../prometheus/promql/values.ts';
 import { slog } from '../prometheus/slog.ts';
+import { refusalByWebConfig } from '../prometheus/web-config.ts';
 import { jsonLine, NOT_FOUND } from '../shared/http.ts';
 import { type ContextArgs, exitCleanly, type HttpEvent } from '../shared/program.ts';
-import { type AlertConfig, isMatching, type Matcher, type Route, readAlertConfig, routesFor } from './config.ts';
+import {
+  type AlertConfig,
+  inhibits,
+  isMatching,
+  type Matcher,
+  matcherFrom,
+  type Route,
+  readAlertConfig,
+  routesFor,
+} from './config.ts';
 
 interface Alert {
   readonly labels: Labels;
@@ -69,7 +79,8 @@ const machine = plainServer<Alertmanager, AlertmanagerEvent>({
   state: 'serving',
   start,
   on: {
-    REQUEST: ({ context: { me, io }, event }) => io.reply(event.call, answer(me, io, event.body)),
+    REQUEST: ({ context: { me, io }, event }) =>
+      io.reply(event.call, refusalByWebConfig(io, me.args) ?? answer(me, io, event.body)),
     REPLY: ({ context: { io }, event }) => logFailedNotification(io, event),
     FLUSH: ({ context: { me, io }, event }) => flush(me, io, event.group),
     SIGHUP: ({ context: { me, io } }) => load(me, io),
@@ -109,6 +120,10 @@ function load(me: Alertmanager, io: Io): boolean {
     return false;
   }
   me.config = found;
+  io.endLimits();
+  for (const setting of new Set(found.others)) io.log(`not simulated: ${setting} of a route`);
+  if (me.args.filter((arg) => arg.startsWith('--cluster.peer=')).length > 1)
+    io.log('not simulated: a cluster of Alertmanagers. Each has its own silences, and sends every notification.');
   slog(io, 'INFO', 'coordinator.go:125', 'Completed loading of configuration file', about);
   return true;
 }
@@ -130,11 +145,12 @@ function answer(me: Alertmanager, io: Io, { method, path: target = '/', body = '
         200,
         alertsOf(me, io)
           .map((alert) => describeAlert(me, io, alert))
-          .filter(({ labels }) => matchesFilter(labels, query)),
+          .filter((alert) => isWanted(alert, query)),
       );
     case 'GET /api/v2/silences':
       return jsonLine(200, me.silences);
   }
+  if (OTHER_ROUTES.test(path)) return { status: 501, body: `not simulated: ${path} of Alertmanager\n` };
   if (method !== 'POST' || !/^\/api\/v2\/(alerts|silences)$/.test(path)) return NOT_FOUND;
   let sent: unknown;
   try {
@@ -151,11 +167,17 @@ function answer(me: Alertmanager, io: Io, { method, path: target = '/', body = '
   return jsonLine(200, { silenceID: silence.id });
 }
 
-function matchesFilter(labels: Labels, query: string): boolean {
-  const { filter } = readQuery(query);
-  if (filter === undefined) return true;
-  const [, name = '', value = ''] = /^(\w+)="?([^"]*)"?$/.exec(filter) ?? [];
-  return labels[name] === value;
+const OTHER_ROUTES = /^\/api\/v2\/(alerts\/groups|receivers|silence\/.+|status)$/;
+
+function isWanted({ labels, status }: ReturnType<typeof describeAlert>, query: string): boolean {
+  const { filter = '', ...asked } = readQuery(query);
+  const states = {
+    active: status.state === 'active',
+    silenced: status.silencedBy.length > 0,
+    inhibited: status.inhibitedBy.length > 0,
+  };
+  const isLeftOut = Object.entries(states).some(([name, holds]) => holds && asked[name] === 'false');
+  return !isLeftOut && isMatching(matcherFrom(filter), labels);
 }
 
 /** An alert without an end time is resolved if it is not sent again within this time. */
@@ -190,15 +212,23 @@ function silenceOf({ silences }: Alertmanager, io: Io, { labels }: Alert): Silen
   );
 }
 
+function inhibitorOf(me: Alertmanager, io: Io, { labels }: Alert): Alert | undefined {
+  const { config } = me;
+  if (!config?.inhibitions?.some(({ target }) => isMatching(target, labels))) return undefined;
+  return alertsOf(me, io).find((other) => inhibits(config, other.labels, labels));
+}
+
+const fingerprintOf = ({ labels }: Alert) => hashText(labelsKey(labels)).toString(16);
+
 /** Notifies the receiver if the group has changed, or again after `repeat_interval`. */
 function flush(me: Alertmanager, io: Io, key: string): void {
   const group = me.groups.get(key);
   if (group === undefined) return;
   const { route, alerts } = group;
-  const unsilenced = [...alerts.values()].filter((alert) => silenceOf(me, io, alert) === undefined);
-  const state = unsilenced.map((alert) => `${labelsKey(alert.labels)} ${isResolved(io, alert)}`).join('\n');
+  const unmuted = [...alerts.values()].filter((alert) => !silenceOf(me, io, alert) && !inhibitorOf(me, io, alert));
+  const state = unmuted.map((alert) => `${labelsKey(alert.labels)} ${isResolved(io, alert)}`).join('\n');
   const isRepeated = io.wallMs() - group.sentMs >= route.repeatIntervalMs;
-  if (unsilenced.length > 0 && (state !== group.sent || isRepeated)) notify(me, io, group, unsilenced);
+  if (unmuted.length > 0 && (state !== group.sent || isRepeated)) notify(me, io, group, unmuted);
   group.sent = state;
   for (const [name, alert] of alerts) if (isResolved(io, alert)) alerts.delete(name);
   if (alerts.size === 0) me.groups.delete(key);
@@ -242,16 +272,16 @@ function alertsOf({ groups }: Alertmanager, io: Io): readonly Alert[] {
 }
 
 function describeAlert(me: Alertmanager, io: Io, alert: Alert) {
-  const silence = silenceOf(me, io, alert);
+  const [silence, inhibitor] = [silenceOf(me, io, alert), inhibitorOf(me, io, alert)];
   const receivers = me.config === undefined ? [] : routesFor(me.config.route, alert.labels);
   return {
     ...alert,
-    fingerprint: hashText(labelsKey(alert.labels)).toString(16),
+    fingerprint: fingerprintOf(alert),
     receivers: receivers.map(({ receiver }) => ({ name: receiver })),
     status: {
-      inhibitedBy: [],
+      inhibitedBy: inhibitor === undefined ? [] : [fingerprintOf(inhibitor)],
       silencedBy: silence === undefined ? [] : [silence.id],
-      state: silence === undefined ? 'active' : 'suppressed',
+      state: silence || inhibitor ? 'suppressed' : 'active',
     },
     updatedAt: formatMilliTime(io.wallMs()),
   };

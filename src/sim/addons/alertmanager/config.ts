@@ -1,6 +1,6 @@
 /** The configuration of Alertmanager: which receivers get which alerts. @source config/config.go of prometheus/alertmanager */
 
-import { objects } from '../../lib/fields.ts';
+import { objects, record, texts } from '../../lib/fields.ts';
 import { goQuote } from '../../lib/go-quote.ts';
 import type { JsonObject } from '../../lib/is-record.ts';
 import { goRegexProblem, matchesGoRegex } from '../../lib/regex/go-regex.ts';
@@ -21,7 +21,8 @@ export interface Matcher {
   readonly name: string;
   readonly value: string;
   readonly isRegex: boolean;
-  readonly isEqual: boolean;
+  /** A silence may leave it out. Default: true. */
+  readonly isEqual?: boolean;
 }
 
 export interface Route {
@@ -44,9 +45,19 @@ export interface Receiver {
   readonly others: readonly string[];
 }
 
+/** While an alert matches `source`, those that match `target` and agree with it in the labels `equal` are muted. */
+interface Inhibition {
+  readonly source: readonly Matcher[];
+  readonly target: readonly Matcher[];
+  readonly equal: readonly string[];
+}
+
 export interface AlertConfig {
   readonly route: Route;
   readonly receivers: readonly Receiver[];
+  readonly inhibitions?: readonly Inhibition[];
+  /** Settings of routes that are not simulated. */
+  readonly others?: readonly string[];
 }
 
 /** The configuration in the image. */
@@ -70,7 +81,15 @@ const ROUTE: YamlType = yamlStruct('config.plain', {
 const CONFIG_FILE = yamlStruct('config.plain', {
   route: ROUTE,
   receivers: yamlList(yamlStruct('config.plain', { name: YAML_STRING, '*': YAML_ANY }), '[]config.Receiver'),
-  'global inhibit_rules templates mute_time_intervals time_intervals tracing': YAML_ANY,
+  inhibit_rules: yamlList(
+    yamlStruct('config.plain', {
+      name: YAML_STRING,
+      'source_matchers target_matchers equal': yamlList(YAML_STRING),
+      'source_match source_match_re target_match target_match_re': yamlMap(YAML_STRING),
+    }),
+    '[]config.InhibitRule',
+  ),
+  'global templates mute_time_intervals time_intervals tracing': YAML_ANY,
 });
 
 export function readAlertConfig(text = IMAGE_CONFIG): AlertConfig | string {
@@ -81,22 +100,38 @@ export function readAlertConfig(text = IMAGE_CONFIG): AlertConfig | string {
   const receivers = objects(top['receivers']).map((one): Receiver => {
     const { name, webhook_configs, ...others } = one;
     const webhooks = objects(webhook_configs).map(({ url }) => String(url));
-    return { name: String(name), webhooks, others: Object.keys(others) };
+    const settings = objects(webhook_configs).flatMap(({ url: _url, send_resolved, ...rest }) => [
+      ...Object.keys(rest),
+      ...(send_resolved === false ? ['send_resolved: false'] : []),
+    ]);
+    return { name: String(name), webhooks, others: [...Object.keys(others), ...settings] };
   });
   const route = routeFrom(top['route'] as JsonObject, undefined);
-  const [problem] = patternsOf(route).flatMap((pattern) => goRegexProblem(anchored(pattern)) ?? []);
+  const inhibitions = objects(top, 'inhibit_rules').map((rule) => ({
+    source: matchersFrom(rule, 'source_'),
+    target: matchersFrom(rule, 'target_'),
+    equal: texts(rule, 'equal'),
+  }));
+  const matchers = [...matchersOf(route), ...inhibitions.flatMap(({ source, target }) => [...source, ...target])];
+  const [problem] = matchers.flatMap(({ isRegex, value }) => (isRegex && goRegexProblem(anchored(value))) || []);
   if (problem !== undefined) return problem;
   if (route.receiver === '') return 'root route must specify a default receiver';
   const unknown = receiversOf(route).find((name) => receivers.every((receiver) => receiver.name !== name));
-  return unknown === undefined ? { route, receivers } : `undefined receiver ${goQuote(unknown)} used in route`;
+  if (unknown !== undefined) return `undefined receiver ${goQuote(unknown)} used in route`;
+  return { route, receivers, inhibitions, others: timeSettingsOf(record(top, 'route')) };
 }
 
 function receiversOf({ receiver, routes }: Route): readonly string[] {
   return [receiver, ...routes.flatMap(receiversOf)];
 }
 
-function patternsOf({ matchers, routes }: Route): readonly string[] {
-  return [...matchers.filter(({ isRegex }) => isRegex).map(({ value }) => value), ...routes.flatMap(patternsOf)];
+function matchersOf({ matchers, routes }: Route): readonly Matcher[] {
+  return [...matchers, ...routes.flatMap(matchersOf)];
+}
+
+function timeSettingsOf(route: JsonObject): readonly string[] {
+  const own = ['mute_time_intervals', 'active_time_intervals'].filter((name) => texts(route, name).length > 0);
+  return [...own, ...objects(route, 'routes').flatMap(timeSettingsOf)];
 }
 
 const anchored = (pattern: string): string => `^(?:${pattern})$`;
@@ -104,22 +139,29 @@ const anchored = (pattern: string): string => `^(?:${pattern})$`;
 /** A route inherits unset fields from its parent. */
 function routeFrom(fields: JsonObject, parent: Route | undefined): Route {
   const duration = (name: string, defaultMs: number) => promDurationMs(String(fields[name] ?? '')) ?? defaultMs;
-  const pairs = (name: string, isRegex: boolean) =>
-    Object.entries((fields[name] ?? {}) as Labels).map(
-      ([label, value]): Matcher => ({ name: label, value: String(value), isRegex, isEqual: true }),
-    );
-  const matchers = Array.isArray(fields['matchers']) ? fields['matchers'].map(String) : [];
   const own: Route = {
     receiver: String(fields['receiver'] ?? parent?.receiver ?? ''),
     groupBy: Array.isArray(fields['group_by']) ? fields['group_by'].map(String) : (parent?.groupBy ?? []),
     groupWaitMs: duration('group_wait', parent?.groupWaitMs ?? 30_000),
     groupIntervalMs: duration('group_interval', parent?.groupIntervalMs ?? 300_000),
     repeatIntervalMs: duration('repeat_interval', parent?.repeatIntervalMs ?? 4 * 3_600_000),
-    matchers: [...matchers.flatMap(matcherFrom), ...pairs('match', false), ...pairs('match_re', true)],
+    matchers: matchersFrom(fields, ''),
     goesOn: fields['continue'] === true,
     routes: [],
   };
   return { ...own, routes: objects(fields['routes']).map((one) => routeFrom(one, own)) };
+}
+
+function matchersFrom(fields: JsonObject, prefix: string): readonly Matcher[] {
+  const pairs = (name: string, isRegex: boolean) =>
+    Object.entries(record(fields, prefix + name)).map(
+      ([label, value]): Matcher => ({ name: label, value: String(value), isRegex, isEqual: true }),
+    );
+  return [
+    ...texts(fields, `${prefix}matchers`).flatMap(matcherFrom),
+    ...pairs('match', false),
+    ...pairs('match_re', true),
+  ];
 }
 
 /** `severity="critical"`, `team=~a|b` */
@@ -130,7 +172,7 @@ export function matcherFrom(text: string): readonly Matcher[] {
 }
 
 export function isMatching(matchers: readonly Matcher[], labels: Labels): boolean {
-  return matchers.every(({ name, value, isRegex, isEqual }) => {
+  return matchers.every(({ name, value, isRegex, isEqual = true }) => {
     const own = labels[name] ?? '';
     return (isRegex ? matchesGoRegex(anchored(value), own) : own === value) === isEqual;
   });
@@ -145,4 +187,15 @@ export function routesFor(route: Route, labels: Labels): readonly Route[] {
     if (!inner.goesOn) break;
   }
   return found.length === 0 ? [route] : found;
+}
+
+/** An alert that matches both sides of a rule is not muted by another that does, nor by itself. @source inhibit/inhibit.go */
+export function inhibits({ inhibitions = [] }: AlertConfig, cause: Labels, muted: Labels): boolean {
+  return inhibitions.some(
+    ({ source, target, equal }) =>
+      isMatching(source, cause) &&
+      isMatching(target, muted) &&
+      !(isMatching(source, muted) && isMatching(target, cause)) &&
+      equal.every((name) => (cause[name] ?? '') === (muted[name] ?? '')),
+  );
 }

@@ -10,6 +10,7 @@ export const alertmanagerImages = (): Images => ({
     cmd: ['--config.file=/etc/alertmanager/alertmanager.yml', '--storage.path=/alertmanager'],
     user: 'nobody',
     workingDir: '/alertmanager',
+    standIn: { tools: 'amtool' },
     programs: { alertmanager: 'alertmanager' },
   },
 });

@@ -180,6 +180,9 @@ To read the password of Grafana's user '{{ .Values.grafana.adminUser }}', and to
   kubectl --namespace ${NAMESPACE} port-forward svc/${RELEASE}-grafana 3000:{{ .Values.grafana.service.port }}
 not simulated: Grafana's dashboards. It only starts.
 {{- end }}
+{{- if .Values.defaultRules.create }}
+not simulated: the real chart's recording rules, and all but its most common alerts.
+{{- end }}
 `;
 
 export const kubePrometheusStackChart: PublishedChart = {

@@ -4,15 +4,16 @@
  * It stores nothing but its informers' caches; the metrics are computed from them for each scrape.
  */
 
-import { metricsText } from '../../k8s/api/protocols/prometheus.ts';
+import { metricsText, OTHER_METRICS } from '../../k8s/api/protocols/prometheus.ts';
 import { type ApiClient, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
 import { klog } from '../../k8s/client/klog.ts';
+import { reportUnsimulated } from '../../k8s/client/settings/unsimulated.ts';
 import type { RequestEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { plainServer } from '../../kernel/statechart.ts';
-import { flagInt, flagList, flagTable, parseFlags } from '../../lib/flags/flag-table.ts';
+import { flagInt, flagList, flagTable, flagText, parseFlags } from '../../lib/flags/flag-table.ts';
 import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { NOT_FOUND } from '../shared/http.ts';
 import { type ContextArgs, clientEvent, exitCleanly, type HttpEvent } from '../shared/program.ts';
@@ -32,11 +33,14 @@ type Args = ContextArgs<KubeStateMetrics>;
 const informers = defineInformers<string>({});
 const FLAGS = flagTable({
   int: 'port=8080 telemetry-port=8081 v=0',
-  string: 'host telemetry-host node pod pod-namespace tls-config',
+  string:
+    'host telemetry-host node pod pod-namespace tls-config custom-resource-state-config custom-resource-state-config-file',
   strings:
     'resources namespaces namespaces-denylist metric-allowlist metric-denylist metric-opt-in-list metric-labels-allowlist metric-annotations-allowlist',
-  bool: 'track-unscheduled-pods auth-filter use-apiserver-cache',
+  bool: 'track-unscheduled-pods auth-filter use-apiserver-cache custom-resource-state-only',
 });
+
+const WITH_EFFECT = /^(port|host|telemetry-(port|host)|resources|namespaces|v|pod|pod-namespace|use-apiserver-cache)$/;
 
 /** Resources that the real program describes besides ours; `--resources` may name them. */
 const OTHERS =
@@ -86,11 +90,14 @@ function start({ context: { me, io } }: Args): void {
     io.exit(1);
     return;
   }
+  const ignored = [...parsed.flags.set].filter((name) => !WITH_EFFECT.test(name)).map((name) => `--${name}`);
+  reportUnsimulated(io, 'kube-state-metrics', ignored);
   me.client = createApiClient(found.config);
   me.telemetryPort = flagInt(parsed.flags, 'telemetry-port');
   const ports = { metrics: flagInt(parsed.flags, 'port'), telemetry: me.telemetryPort };
   for (const [name, port] of Object.entries(ports)) {
-    io.listen(port);
+    const isLocal = flagText(parsed.flags, name === 'metrics' ? 'host' : 'telemetry-host') === '127.0.0.1';
+    io.listen(port, isLocal ? { ip: '127.0.0.1' } : undefined);
     klog(
       io,
       'I',
@@ -117,6 +124,8 @@ function answer(me: KubeStateMetrics, io: Io, event: RequestEvent<AppRequest | u
   const isTelemetry = event.port === me.telemetryPort;
   switch (path) {
     case '/metrics':
+      if (me.args.some((arg) => /^--auth-filter(=true)?$/.test(arg)))
+        return { status: 501, body: 'not simulated: --auth-filter\n' };
       return { status: 200, body: isTelemetry ? ownMetrics(me, io) : objectMetrics(me) };
     case '/healthz':
     case '/livez':
@@ -142,7 +151,7 @@ function objectMetrics({ caches }: KubeStateMetrics): string {
     const objects = found.flatMap((cache) => [...cache.objects.values()]);
     return all.map(({ name, type, help, of }) => ({ name, type, help, samples: objects.flatMap(of) }));
   });
-  return metricsText(families);
+  return OTHER_METRICS + metricsText(families);
 }
 
 function ownMetrics({ caches }: KubeStateMetrics, io: Io): string {

@@ -34,7 +34,7 @@ import { accessReview, type Caller, callerOf, type FrontProxy, frontProxyOf, isA
 import { jsonResponse } from '../shared/http.ts';
 import { type ContextArgs, exitCleanly, type HttpEvent } from '../shared/program.ts';
 import { selfSigned } from '../shared/self-signed.ts';
-import { type Rules, readRules, usageOfAll } from './usage.ts';
+import { hasOtherRules, type Rules, readRules, usageOfAll } from './usage.ts';
 
 const informers = defineInformers({ nodes: { path: '/api/v1/nodes' }, pods: { path: '/api/v1/pods' } });
 
@@ -61,6 +61,7 @@ interface Adapter {
 
 type Args = ContextArgs<Adapter>;
 
+const OTHER_METRICS = 'not simulated: custom and external metrics of prometheus-adapter';
 const FRONT_PROXY_TASK = 'front proxy';
 const AUTHENTICATION = '/api/v1/namespaces/kube-system/configmaps/extension-apiserver-authentication';
 
@@ -122,6 +123,7 @@ function start({ context: { me, io } }: Args): void {
     return;
   }
   me.rules = rules;
+  if (hasOtherRules(text ?? '')) io.log(OTHER_METRICS);
   me.port = flagInt(flags, 'secure-port');
   me.prometheus = flagText(flags, 'prometheus-url').replace(/^https?:\/\/|\/.*$/g, '');
   me.client = createApiClient(found.config);
@@ -196,6 +198,7 @@ function* answer(me: Adapter, io: Io, { request, certificate }: PendingRequest):
   }
   if (route === '/metrics')
     return { status: 200, body: yield* atOnce(() => metricsText(componentMetrics(undefined, io))) };
+  if (/^\/apis\/(custom|external)\.metrics\.k8s\.io/.test(route)) return { status: 501, body: `${OTHER_METRICS}\n` };
   const points = yield* usageFor(me, io, route);
   return yield* atOnce(() => {
     const { nodes, pods } = me.caches;

@@ -1,6 +1,7 @@
 /** Usage of nodes and containers, as Prometheus calculates it from the queries in the adapter's configuration. @source pkg/resourceprovider/provider.go of kubernetes-sigs/prometheus-adapter */
 
 import { call, type Steps, StepsFailed } from '../../k8s/client/steps.ts';
+import { list } from '../../lib/fields.ts';
 import { unmarshal, unmarshalValue } from '../../lib/go-unmarshal.ts';
 import type { AppResponse } from '../../lib/network/http.ts';
 import { loadTypedYaml } from '../../lib/yaml/load.ts';
@@ -33,6 +34,11 @@ export function readRules(text: string): Rules | string | undefined {
   if (!yaml.ok) return `unable to parse metrics discovery config: yaml: ${yaml.error}`;
   const { resourceRules } = (yaml.value ?? {}) as { readonly resourceRules?: Partial<Rules> };
   return resourceRules?.cpu === undefined || resourceRules.memory === undefined ? undefined : (resourceRules as Rules);
+}
+
+export function hasOtherRules(text: string): boolean {
+  const yaml = loadTypedYaml(text, CONFIG_FILE, 'v2');
+  return yaml.ok && ['rules', 'externalRules'].some((name) => list(yaml.value, name).length > 0);
 }
 
 /** @param prometheus  `host:port` */

@@ -1,5 +1,5 @@
 /**
- * The manifest of prometheus-operator. The real schemas of its resources have 90,000 lines; these know the defaults and the required fields.
+ * The manifest of prometheus-operator. The real schemas of its resources have 90,000 lines; these know the defaults, the required fields and a few types.
  * @source prometheus-operator/prometheus-operator:bundle.yaml
  */
 import type { KubeObject } from '../../k8s/api/types.ts';
@@ -75,6 +75,8 @@ interface Kind {
   readonly required?: readonly string[];
   /** Default values, for the kinds that run pods. */
   readonly defaults?: Readonly<Record<string, string | number>>;
+  /** The field with a monitor's endpoints. */
+  readonly endpoints?: string;
   /** What `kubectl scale` changes. */
   readonly scales?: 'replicas' | 'shards';
 }
@@ -83,7 +85,7 @@ const SERVER = { portName: 'web', scrapeInterval: '30s', shards: 1 };
 const KINDS: readonly Kind[] = [
   { kind: 'AlertmanagerConfig', short: 'amcfg', version: 'v1alpha1' },
   { kind: 'Alertmanager', short: 'am', defaults: { portName: 'web', retention: '120h' }, scales: 'replicas' },
-  { kind: 'PodMonitor', short: 'pmon', required: ['selector'] },
+  { kind: 'PodMonitor', short: 'pmon', required: ['selector'], endpoints: 'podMetricsEndpoints' },
   { kind: 'Probe', short: 'prb' },
   { kind: 'PrometheusAgent', short: 'promagent', version: 'v1alpha1', defaults: SERVER, scales: 'shards' },
   {
@@ -95,18 +97,20 @@ const KINDS: readonly Kind[] = [
   },
   { kind: 'PrometheusRule', short: 'promrule' },
   { kind: 'ScrapeConfig', short: 'scfg', version: 'v1alpha1' },
-  { kind: 'ServiceMonitor', short: 'smon', required: ['endpoints', 'selector'] },
+  { kind: 'ServiceMonitor', short: 'smon', required: ['endpoints', 'selector'], endpoints: 'endpoints' },
   { kind: 'ThanosRuler', short: 'ruler', defaults: { portName: 'web', retention: '24h', evaluationInterval: '15s' } },
 ];
 
-function definition({ kind, plural, short, version = 'v1', required, defaults, scales }: Kind): KubeObject {
+function definition({ kind, plural, short, version = 'v1', required, defaults, endpoints, scales }: Kind): KubeObject {
   const singular = kind.toLowerCase();
   const names = plural ?? `${singular}s`;
   const open = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
-  const fields = Object.entries(defaults ?? {}).map(([name, value]) => [
+  const fields: [string, object][] = Object.entries(defaults ?? {}).map(([name, value]) => [
     name,
     { type: typeof value === 'number' ? 'integer' : 'string', default: value },
   ]);
+  const texts = ['interval', 'path', 'port', 'scheme', 'scrapeTimeout'].map((name) => [name, { type: 'string' }]);
+  if (endpoints) fields.push([endpoints, { type: 'array', items: { ...open, properties: Object.fromEntries(texts) } }]);
   const spec = { ...open, properties: Object.fromEntries(fields), ...(required && { required }) };
   const properties = {
     apiVersion: { type: 'string' },

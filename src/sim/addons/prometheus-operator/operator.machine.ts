@@ -45,6 +45,7 @@ import { type Plan, planAlertmanager, planPrometheus, type Watched } from './pla
 import { InvalidSettings } from './references.ts';
 import { ensure, ensureSet, warn } from './requests.ts';
 import { type SyncOutcome, statusOf } from './status.ts';
+import { IDLE_RESOURCES, limitOf } from './unsimulated.ts';
 
 type CachedObjects = {
   prometheuses: PrometheusObject;
@@ -56,6 +57,8 @@ type CachedObjects = {
   secrets: KubeObject;
   configmaps: KubeObject;
   namespaces: KubeObject;
+  /** Resources on which it does not act. It watches them to say so. */
+  [path: `/${string}`]: KubeObject;
 };
 
 const informers = defineInformers<CachedObjects>({
@@ -87,6 +90,7 @@ type OperatorEvent = HttpEvent | WorkDueEvent | { readonly type: 'PREPARED' };
 type Args = ContextArgs<Operator>;
 
 const KUBELETS = 'kubelets';
+const IDLE = 'idle resources';
 const PREPARE = 'prepare';
 
 const prometheusOperatorMachine = setup({
@@ -179,12 +183,17 @@ function prepare(me: Operator, io: Io): void {
 /** @returns the custom resources that are missing */
 function* checkResources(): Steps<readonly string[]> {
   yield* apiObject({ method: 'GET', path: '/version' });
+  const installed = yield* resourcesIn('v1');
+  return ['prometheuses', 'alertmanagers'].filter((wanted) => !installed.includes(wanted));
+}
+
+function* resourcesIn(version: string): Steps<readonly string[]> {
   const found = yield* api<{ readonly resources?: readonly { readonly name: string }[] }>({
     method: 'GET',
-    path: `/apis/${GROUP}/v1`,
+    path: `/apis/${GROUP}/${version}`,
   });
   const { resources = [] } = found.ok ? found.body : {};
-  return ['prometheuses', 'alertmanagers'].filter((wanted) => resources.every(({ name }) => name !== wanted));
+  return resources.map(({ name }) => name);
 }
 
 function watch({ context: { me, io } }: Args): void {
@@ -192,6 +201,7 @@ function watch({ context: { me, io } }: Args): void {
   if (client === undefined || options === undefined) return;
   informers.start(me.caches, client, io);
   if (options.kubelets !== undefined) add(me.queue, KUBELETS);
+  add(me.queue, IDLE);
 }
 
 function work({ context: { me, io }, event }: ActionArgs<Operator, OperatorEvent>): void {
@@ -203,8 +213,30 @@ function work({ context: { me, io }, event }: ActionArgs<Operator, OperatorEvent
   else if (task !== undefined) {
     if (task !== '') continueTask(me, io, task);
   } else if (event.type === WORK_DUE) add(me.queue, event.key);
-  else informers.event(me.caches, client, io, event, (cache, delta) => onChange(me, cache, delta));
+  else
+    informers.event(me.caches, client, io, event, (cache, delta) => {
+      tellLimit(io, delta);
+      onChange(me, cache, delta);
+    });
   for (let key = nextKey(me); key !== undefined; key = nextKey(me)) continueTask(me, io, key);
+}
+
+function tellLimit(io: Io, { type, object, old }: Delta): void {
+  const { generation, name, namespace = '', uid = '' } = object.metadata;
+  if (!object.apiVersion.startsWith(`${GROUP}/`) || (type === 'updated' && old?.metadata.generation === generation))
+    return;
+  io.endLimits(uid);
+  const limit = type === 'deleted' ? undefined : limitOf(object);
+  if (limit !== undefined) io.meetLimit(limit, { object: { kind: object.kind, namespace, name, uid } });
+}
+
+/** Only those that are installed. */
+function* followIdleResources({ caches, client }: Operator, io: Io): Steps<void> {
+  for (const [version, idle] of Object.entries(IDLE_RESOURCES)) {
+    const installed = yield* resourcesIn(version);
+    for (const name of idle.filter((each) => installed.includes(each)))
+      yield* atOnce(() => client && informers.follow(caches, `/apis/${GROUP}/${version}/${name}`, client, io));
+  }
 }
 
 function metrics({ outcomes }: Operator): string {
@@ -287,6 +319,7 @@ function continueTask(me: Operator, io: Io, key: string): void {
 function stepsOf(me: Operator, io: Io, options: Options, key: string): Steps<void> {
   const [verb, cache, name = ''] = key.split(' ');
   if (options.kubelets !== undefined && key === KUBELETS) return syncKubelets(options.kubelets);
+  if (key === IDLE) return followIdleResources(me, io);
   const kind = cache === 'prometheuses' ? 'prometheuses' : 'alertmanagers';
   return verb === 'sync' ? sync(me, io, options, kind, name) : report(me, io, kind, name);
 }
@@ -313,9 +346,6 @@ function* sync(
     yield* logStep('info', 'no action taken (the resource is paused)');
     return;
   }
-  for (const field of ignoredFields(instance)) {
-    yield* logStep('warn', `not simulated: ${field} of ${instance.kind} ${name}`);
-  }
   const plan = yield* atOnce(() => planFor(me, options, instance));
   if (typeof plan === 'string') throw new StepsFailed(plan);
   const nowMs = yield* atOnce(() => io.wallMs());
@@ -334,14 +364,6 @@ function* sync(
   }
   const { reason, message } = plan;
   yield* atOnce(() => void me.outcomes.set(`${kind} ${name}`, { ok: true, reason, message }));
-}
-
-/** Settings that would change much, but do nothing here. */
-const NOT_SIMULATED = ['thanos', 'alertmanagerConfiguration', 'apiserverConfig', 'scrapeClasses', 'remoteWrite', 'remoteRead']; // biome-ignore format: a list
-
-function ignoredFields({ spec }: Instance): readonly string[] {
-  const fields = NOT_SIMULATED.filter((name) => spec[name] !== undefined);
-  return Number(spec['shards'] ?? 1) > 1 ? [...fields, 'shards'] : fields;
 }
 
 /** @returns an error message if it cannot be planned */

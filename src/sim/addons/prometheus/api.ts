@@ -7,7 +7,7 @@ import { LimitError } from '../../lib/limit.ts';
 import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { formatMilliTime, parseTime } from '../../lib/time/time.ts';
 import { jsonResponse, NOT_FOUND } from '../shared/http.ts';
-import { warningOfAbsent } from './absent-metrics.ts';
+import { evaluationWithWarnings } from './absent-metrics.ts';
 import { alertmanagersOf } from './alerting.ts';
 import type { Prometheus } from './memory.ts';
 import { evaluationAt } from './memory.ts';
@@ -20,11 +20,14 @@ import { promDurationMs, QueryError } from './promql/tokens.ts';
 import type { Labels } from './promql/values.ts';
 import type { Alert, Rule } from './rules.ts';
 import { urlOf } from './scrape/targets.ts';
+import { refusalByWebConfig } from './web-config.ts';
 
 type Query = Readonly<Record<string, string>>;
 
 export function answerWeb(me: Prometheus, io: Io, request: AppRequest | undefined, reload: () => boolean): AppResponse {
   if (typeof request?.path !== 'string') return { status: 400, body: '400 Bad Request' };
+  const refusal = refusalByWebConfig(io, me.args);
+  if (refusal !== undefined) return refusal;
   const [path = '', text = ''] = request.path.split('?');
   const prefix = me.options?.prefix ?? '';
   if (!path.startsWith(prefix)) return NOT_FOUND;
@@ -138,7 +141,7 @@ function answerQuery(me: Prometheus, io: Io, query: Query, isRange: boolean): Ap
   const bad = (name: string, problem: string) =>
     failure(400, 'bad_data', `invalid parameter ${JSON.stringify(name)}: ${problem}`);
   const warnings = new Set<string>();
-  const evaluation = (atMs: number) => warningOfAbsent(evaluationAt(me, atMs), warnings);
+  const evaluation = (atMs: number) => evaluationWithWarnings(me, atMs, io.wallMs(), warnings);
   try {
     const expr = parseQuery(query['query'] ?? '');
     if (!isRange) {

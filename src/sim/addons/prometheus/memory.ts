@@ -30,6 +30,8 @@ export interface Prometheus {
   /** Alerts that have ended and are still to be reported. */
   resolved: Alert[];
   startedMs: number;
+  /** An earlier process has used the data directory, from which a real one would load its samples. */
+  hasLostSamples?: true;
   /** Why the last reload failed; '' if it succeeded. */
   reloadError: string;
 }

@@ -11,10 +11,11 @@ import type { Program } from '../../kernel/kernel.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
 import { type ContextArgs, clientEvent, type HttpEvent } from '../shared/program.ts';
+import { evaluationWithWarnings, OLD_SAMPLES } from './absent-metrics.ts';
 import { notify } from './alerting.ts';
 import { answerWeb } from './api.ts';
 import { type Config, readConfig } from './config.ts';
-import { evaluationAt, type Prometheus } from './memory.ts';
+import type { Prometheus } from './memory.ts';
 import { readOptions } from './options.ts';
 import { fileAt, matchingFiles, withFiles } from './promtool.ts';
 import { evaluateGroup, type RuleGroup, readRules } from './rules.ts';
@@ -118,8 +119,8 @@ function start({ context: { me, io } }: Args): void {
     return;
   }
   slog(io, 'INFO', 'main.go:725', 'Starting Prometheus Server', { mode: 'server', version: '(version=3.14.0)' });
+  const file = `${options.dataDirectory.replace(/\/$/, '')}/queries.active`;
   if (!canStore(me, io, options.dataDirectory)) {
-    const file = `${options.dataDirectory.replace(/\/$/, '')}/queries.active`;
     const err = `open ${file}: permission denied`;
     slog(io, 'ERROR', 'query_logger.go:113', 'Error opening query log file', {
       component: 'activeQueryTracker',
@@ -130,6 +131,8 @@ function start({ context: { me, io } }: Args): void {
     io.exit(2);
     return;
   }
+  if (io.readFile(file) !== undefined) me.hasLostSamples = true;
+  else io.writeFile(file, '');
   io.listen(options.port, options.isLocal ? { ip: '127.0.0.1' } : undefined);
   slog(io, 'INFO', 'web.go:661', 'Start listening for connections', {
     component: 'web',
@@ -230,7 +233,13 @@ function evaluate({ context: { me, io }, event }: ActionArgs<Prometheus, Prometh
   const group = me.groupsOfRules[event.group];
   if (group === undefined) return;
   evaluateLater(io, event.group, group.intervalMs);
-  me.resolved.push(...evaluateGroup(group, evaluationAt(me, io.wallMs()), me.config?.externalLabels ?? {}));
+  const warnings = new Set<string>();
+  const evaluation = evaluationWithWarnings(me, io.wallMs(), io.wallMs(), warnings);
+  me.resolved.push(...evaluateGroup(group, evaluation, me.config?.externalLabels ?? {}));
+  // Most rules look a few minutes back, so each restart would bring this warning.
+  if (me.hasLostSamples) warnings.delete(OLD_SAMPLES);
+  const [first] = warnings;
+  if (first !== undefined) io.meetLimit(`${first} The rule group ${group.name} is affected.`);
   notify(me, io, group);
 }
 

@@ -28,14 +28,22 @@ export type Source = Block[];
 /** An instant query returns samples up to this age. */
 const LOOKBACK_MS = 300_000;
 /** Oldest blocks are dropped beyond this time and beyond this number of values of a source. */
-const RETENTION_MS = 2 * 3_600_000;
+export const RETENTION_MS = 2 * 3_600_000;
 const MAX_VALUES = 400_000;
 const EMPTY: Layout = Object.freeze({ keys: [], labels: [] });
 
 export function addBlock(source: Source, atMs: number, layout: Layout, values: readonly number[]): void {
   source.push(Object.freeze({ atMs, layout, values }));
-  const maxBlocks = Math.max(2, Math.floor(MAX_VALUES / Math.max(1, values.length)));
-  while (source.length > maxBlocks || source[0]!.atMs < atMs - RETENTION_MS) source.shift();
+  while (source.length > maxBlocks(values) || source[0]!.atMs < atMs - RETENTION_MS) source.shift();
+}
+
+const maxBlocks = (values: readonly number[]) => Math.max(2, Math.floor(MAX_VALUES / Math.max(1, values.length)));
+
+/** The time before which blocks have been dropped; 0 if none have. */
+export function keptSinceMs(sources: readonly Source[], startedMs: number, nowMs: number): number {
+  const full = sources.filter((source) => source.length >= maxBlocks(source.at(-1)?.values ?? []));
+  const byAge = nowMs - startedMs > RETENTION_MS ? nowMs - RETENTION_MS : 0;
+  return full.reduce((latest, [oldest]) => Math.max(latest, oldest?.atMs ?? 0), byAge);
 }
 
 /** Ends all series of a source, as when its target disappears. */

@@ -1,7 +1,7 @@
 /** node-exporter: the state of its machine as metrics. @source collector of prometheus/node_exporter */
 
 import { nodeMemory, usedBytes as usedMemory } from '../../k8s/api/protocols/node-memory.ts';
-import { counter, gauge, metricsText, plain } from '../../k8s/api/protocols/prometheus.ts';
+import { counter, gauge, metricsText, OTHER_METRICS, plain } from '../../k8s/api/protocols/prometheus.ts';
 import { formatMilliTime } from '../../lib/time/time.ts';
 import { SECOND } from '../../lib/units.ts';
 import { totalMemoryBytes } from '../../linux/cgroups/usage.ts';
@@ -46,27 +46,36 @@ function machineMetrics({ io }: ServerRun): string {
   ]);
   const release = '6.12.48+deb13-amd64';
   const uname = { machine: 'x86_64', nodename: io.host, release, sysname: 'Linux' };
-  return metricsText([
-    counter('node_cpu_seconds_total', 'Seconds the CPUs spent in each mode.', cpu),
-    gauge('node_boot_time_seconds', 'Node boot time, in unixtime.', plain(Math.round(io.wallMs() / 1_000 - upSeconds))),
-    gauge(
-      'node_exporter_build_info',
-      "A metric with a constant '1' value labeled by version, revision, branch, goversion from which node_exporter was built, and the goos and goarch for the build.",
-      [{ labels: { goversion: 'go1.25.3', version: '1.10.2' }, value: 1 }],
-    ),
-    gauge('node_filesystem_avail_bytes', 'Filesystem space available to non-root users in bytes.', [
-      { labels: disk, value: sizeBytes - usedBytes },
-    ]),
-    gauge('node_filesystem_readonly', 'Filesystem read-only status.', [{ labels: disk, value: 0 }]),
-    gauge('node_filesystem_size_bytes', 'Filesystem size in bytes.', [{ labels: disk, value: sizeBytes }]),
-    ...io
-      .loadAverages()
-      .map((load, i) => gauge(`node_load${LOAD_MINUTES[i]}`, `${LOAD_MINUTES[i]}m load average.`, plain(Number(load)))),
-    gauge('node_memory_MemAvailable_bytes', 'Memory information field MemAvailable_bytes.', plain(availableBytes)),
-    gauge('node_memory_MemTotal_bytes', 'Memory information field MemTotal_bytes.', plain(totalBytes)),
-    gauge('node_time_seconds', 'System time in seconds since epoch (1970).', plain(io.wallMs() / 1_000)),
-    gauge('node_uname_info', 'Labeled system information as provided by the uname system call.', [
-      { labels: uname, value: 1 },
-    ]),
-  ]);
+  return (
+    OTHER_METRICS +
+    metricsText([
+      counter('node_cpu_seconds_total', 'Seconds the CPUs spent in each mode.', cpu),
+      gauge(
+        'node_boot_time_seconds',
+        'Node boot time, in unixtime.',
+        plain(Math.round(io.wallMs() / 1_000 - upSeconds)),
+      ),
+      gauge(
+        'node_exporter_build_info',
+        "A metric with a constant '1' value labeled by version, revision, branch, goversion from which node_exporter was built, and the goos and goarch for the build.",
+        [{ labels: { goversion: 'go1.25.3', version: '1.10.2' }, value: 1 }],
+      ),
+      gauge('node_filesystem_avail_bytes', 'Filesystem space available to non-root users in bytes.', [
+        { labels: disk, value: sizeBytes - usedBytes },
+      ]),
+      gauge('node_filesystem_readonly', 'Filesystem read-only status.', [{ labels: disk, value: 0 }]),
+      gauge('node_filesystem_size_bytes', 'Filesystem size in bytes.', [{ labels: disk, value: sizeBytes }]),
+      ...io
+        .loadAverages()
+        .map((load, i) =>
+          gauge(`node_load${LOAD_MINUTES[i]}`, `${LOAD_MINUTES[i]}m load average.`, plain(Number(load))),
+        ),
+      gauge('node_memory_MemAvailable_bytes', 'Memory information field MemAvailable_bytes.', plain(availableBytes)),
+      gauge('node_memory_MemTotal_bytes', 'Memory information field MemTotal_bytes.', plain(totalBytes)),
+      gauge('node_time_seconds', 'System time in seconds since epoch (1970).', plain(io.wallMs() / 1_000)),
+      gauge('node_uname_info', 'Labeled system information as provided by the uname system call.', [
+        { labels: uname, value: 1 },
+      ]),
+    ])
+  );
 }

@@ -12,7 +12,7 @@ import { MILLISECOND, SECOND } from '../../../lib/units.ts';
 import type { TargetConfig } from '../config.ts';
 import type { Prometheus } from '../memory.ts';
 import type { Labels } from '../promql/values.ts';
-import { addBlock, endSource } from '../samples.ts';
+import { addBlock, endSource, RETENTION_MS } from '../samples.ts';
 import { discover } from './discovery.ts';
 import { readScrape } from './exposition.ts';
 import { clusterOf } from './informers.ts';
@@ -20,7 +20,6 @@ import { type Target, targetsOf, urlOf } from './targets.ts';
 
 export const SCRAPE = 'SCRAPE';
 export type ScrapeEvent = { readonly type: typeof SCRAPE; readonly target: string };
-const KEPT_MS = 3_600_000;
 const ACCEPT = 'application/openmetrics-text;version=1.0.0;q=0.5,text/plain;version=0.0.4;q=0.3,*/*;q=0.1';
 
 /** All label sets that the discoveries of a configuration find. */
@@ -50,7 +49,7 @@ export function syncTargets(me: Prometheus, io: Io): void {
     endSource(source, nowMs);
     me.ended.push(source);
   }
-  me.ended = me.ended.filter((source) => (source.at(-1)?.atMs ?? 0) > nowMs - KEPT_MS);
+  me.ended = me.ended.filter((source) => (source.at(-1)?.atMs ?? 0) > nowMs - RETENTION_MS);
   me.targets = next;
 }
 

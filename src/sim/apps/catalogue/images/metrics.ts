@@ -121,7 +121,13 @@ export const metrics = (): Images => ({
     base: 'busybox',
     entrypoint: ['/bin/blackbox_exporter'],
     cmd: ['--config.file=/etc/blackbox_exporter/config.yml'],
-    standIn: { pages: { '/metrics': 'blackbox_exporter_build_info{version="{version}"} 1\n' }, http: [9115] },
+    standIn: {
+      pages: {
+        '/metrics': 'blackbox_exporter_build_info{version="{version}"} 1\n',
+        '/probe': { status: 501, text: 'not simulated: the probes of blackbox-exporter\n' },
+      },
+      http: [9115],
+    },
   },
   'docker.io/prom/mysqld-exporter': {
     tags: '*',
@@ -146,6 +152,7 @@ export const metrics = (): Images => ({
         '/-/ready': '',
         '/-/healthy': '',
         '/metrics': 'pushgateway_build_info{version="{version}"} 1\n',
+        '/metrics/': { status: 501, text: 'not simulated: pushing metrics to the Pushgateway\n' },
       },
       http: [9091],
     },
