@@ -309,6 +309,7 @@ export function createCalls(kernel: Kernel): Calls {
       body,
       isSecure: options.tls !== undefined,
       clientCertificate: options.tls?.certificate,
+      ...(kernel.programs.get(server.program)?.passesTls && { clientTls: options.tls }),
     });
     if (!getsStuck(call, true, request)) toProcess(server.id, server.life, delay, from.id, request);
   }

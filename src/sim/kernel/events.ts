@@ -4,7 +4,7 @@
  *
  * A body is `unknown` unless the machine names its type, because any process can connect to any port.
  */
-import type { Address, CallId } from './io.ts';
+import type { Address, CallId, ClientTls } from './io.ts';
 import type { KernelEvent } from './queue.ts';
 import type { Syn } from './state.ts';
 
@@ -20,6 +20,8 @@ export type RequestEvent<Body = unknown> = {
   readonly body: Body;
   readonly isSecure: boolean;
   readonly clientCertificate: string | undefined;
+  /** Only for a program that `passesTls`. */
+  readonly clientTls?: ClientTls | undefined;
 };
 
 /** The client of a request disconnected or gave up. */

@@ -51,6 +51,8 @@ export interface Program {
   readonly omitsTls?: true;
   /** The real program serves only HTTPS, so a client without TLS fails although the ports have none. */
   readonly needsTls?: true;
+  /** It is a tunnel that leaves the handshake to the server behind it, so its requests carry their client's TLS settings. */
+  readonly passesTls?: true;
   /** Set if its processes continue where they were when a saved cluster is opened. Other programs start again. */
   readonly saving?: Saving;
 }

@@ -38,6 +38,7 @@ export interface CommandIo {
   isOutputFull(): boolean;
   /** Whether the reader of the output has exited, like `head` after its lines. */
   isOutputClosed(): boolean;
+  /** Its reason is `KILLED` if the command may not clean up. */
   readonly signal: AbortSignal;
   readonly memory: SessionMemory;
   stdout(text: string): void;
@@ -78,3 +79,5 @@ export function fail(io: CommandIo, message: string, exitCode = 1): number {
   io.stderr(`${message}\n`);
   return exitCode;
 }
+
+export const KILLED = 'killed';

@@ -11,6 +11,7 @@ import { isThrottled, runTasks } from '../../../sim/sh/interpreter/scheduler.ts'
 import type { Frame, ShellMemory, Task, Wait } from '../../../sim/sh/task.ts';
 import type { Commands } from '../../../sim/sh/tool.ts';
 import { continueFetch, type FetchEvent } from '../../../sim/sh/tools/network/http-client.ts';
+import { KILLED } from '../context/command.ts';
 import type { Gateway } from '../gateway/gateway.ts';
 import { createTurns } from '../gateway/turns.ts';
 
@@ -141,7 +142,9 @@ export function createDriver(options: DriverOptions): Driver {
 
   /** Ends the commands and requests that no task waits for any more. */
   function endSurplus(): void {
-    for (const [task, call] of calls) if (hasFatalSignal(task) || !me.tasks.has(task.pid)) call.abort();
+    for (const [task, call] of calls)
+      if (task.signals.includes('KILL') || !me.tasks.has(task.pid)) call.abort(KILLED);
+      else if (hasFatalSignal(task)) call.abort();
     for (const answer of answers) if (me.tasks.get(answer.pid)?.wait?.k !== 'fetch') answers.delete(answer);
     for (const [call, { pid, stop }] of requests) {
       if (me.tasks.get(pid)?.wait?.k === 'fetch') continue;
@@ -217,7 +220,7 @@ export function createDriver(options: DriverOptions): Driver {
       requests.set(call, { pid, stop });
     },
     abortCalls(tasks) {
-      for (const task of tasks) calls.get(task)?.abort();
+      for (const task of tasks) calls.get(task)?.abort(task.signals.includes('KILL') ? KILLED : undefined);
       return !tasks.some((task) => calls.has(task));
     },
   };

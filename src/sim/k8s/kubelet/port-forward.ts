@@ -5,19 +5,11 @@
 
 import type { ConnectedEvent, ReplyEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
-import type { AppRequest } from '../../lib/network/http.ts';
 import type { HttpResponse } from '../api/http.ts';
+import { FAILED_HANDSHAKE, type Forwarded } from '../client/forwarded.ts';
 import type { KubeletMemory, ServedCall } from './memory.ts';
 import type { PodWorker } from './pods/worker.ts';
 import { finish } from './server-streams.ts';
-
-interface Forwarded {
-  readonly port: number;
-  /** Absent: the client has only connected. */
-  readonly request?: AppRequest;
-  /** The sandbox that the pod had when the tunnel was opened. A new pod of the same name is not reached through it. */
-  readonly sandbox?: string;
-}
 
 export interface ForwardTag {
   readonly for: 'forward';
@@ -27,11 +19,10 @@ export interface ForwardTag {
   readonly sandbox: string;
 }
 
-/** The client's own TLS passes through the tunnel, and is not checked. */
-const THROUGH = Object.freeze({ insecureSkipVerify: true });
+const UNCHECKED = Object.freeze({ insecureSkipVerify: true });
 
 export function forward(me: KubeletMemory, io: Io, id: number, served: ServedCall, pod: PodWorker): void {
-  const { port, request, sandbox = pod.sandboxId } = served.request.body as Forwarded;
+  const { port, request, tls = UNCHECKED, sandbox = pod.sandboxId } = served.request.body as Forwarded;
   const tag: ForwardTag = { for: 'forward', served: id, port, sandbox };
   if (sandbox !== pod.sandboxId) {
     finish(me, io, served, failure(tag, `failed to find sandbox "${sandbox}" in store: not found`));
@@ -40,7 +31,7 @@ export function forward(me: KubeletMemory, io: Io, id: number, served: ServedCal
   const isOnHost = pod.pod.spec.hostNetwork === true;
   io.request(`${isOnHost ? '127.0.0.1' : pod.ip}:${port}`, request, {
     tag,
-    tls: THROUGH,
+    tls: tls ?? undefined,
     timeoutMs: 0,
     entersPod: !isOnHost,
     stopsAfter: request === undefined ? 'connect' : undefined,
@@ -57,6 +48,8 @@ export function handleForwardReply(
   const served = me.served.get(tag.served);
   if (served === undefined) return;
   if (event.ok) finish(me, io, served, { status: 200, body: event.type === 'REPLY' ? event.body : '' });
+  else if (/tls: |x509: |HTTPS server/.test(event.error))
+    finish(me, io, served, { status: FAILED_HANDSHAKE, body: event.error });
   else {
     const reason = (event.error ?? '').replace(/^.*: connect: /, 'connect: ');
     const place = `localhost:${tag.port} inside namespace of sandbox "${tag.sandbox}"`;

@@ -176,9 +176,14 @@ function uuid(text: string): string | undefined {
 }
 
 function uri(text: string): string | undefined {
-  return goUrlProblem(text) ?? when(!/^[a-z][a-z\d+.-]*:/i.test(text), 'relative url');
+  return urlProblem(text) ?? when(!/^[a-z][a-z\d+.-]*:/i.test(text), 'relative url');
 }
 
 function uriReference(text: string): string | undefined {
-  return when(text.includes('\\'), 'contains \\') ?? goUrlProblem(text);
+  return when(text.includes('\\'), 'contains \\') ?? urlProblem(text);
+}
+
+function urlProblem(text: string): string | undefined {
+  const address = /^[^/]*\/\/(?:[^/@]*@)?\[([^\]]*)\]/.exec(text)?.[1];
+  return goUrlProblem(text) ?? (address === undefined ? undefined : within('ipv6 address', ipv6(address)));
 }

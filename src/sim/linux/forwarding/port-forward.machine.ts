@@ -5,6 +5,7 @@
  */
 
 import type { HttpRequest, HttpResponse } from '../../k8s/api/http.ts';
+import { FAILED_HANDSHAKE } from '../../k8s/client/forwarded.ts';
 import { klogLine } from '../../k8s/client/klog.ts';
 import type { ReplyEvent, SystemEvent } from '../../kernel/events.ts';
 import type { Address, CallId, ClientTls, Io } from '../../kernel/io.ts';
@@ -87,7 +88,8 @@ function forwardConnection({ context, event }: Args<'REQUEST'>): void {
   const { me, io } = context;
   const { port: local, call: connection } = event;
   say(me, io, `Handling connection for ${local}`);
-  const body = { port: me.open.get(local), request: event.body, sandbox: text(me.upgrade, 'body'), isOpen: true };
+  const tls = event.clientTls === undefined ? null : { serverName: 'localhost', ...event.clientTls };
+  const body = { port: me.open.get(local), request: event.body, tls, sandbox: text(me.upgrade, 'body'), isOpen: true };
   me.connections.set(connection, requestPod(context, body, { connection, local }));
 }
 
@@ -101,6 +103,10 @@ function relayReply({ context: { me, io }, event }: Args<'REPLY'>): void {
   if (!me.connections.delete(connection)) return;
   if (response?.status === 200) {
     io.reply(connection, response.body);
+    return;
+  }
+  if (response?.status === FAILED_HANDSHAKE) {
+    io.cancel(connection, text(response, 'body'));
     return;
   }
   io.cancel(connection);
@@ -170,6 +176,7 @@ export const portForwardMachine = setup({
 export const portForwardProgram: Program = {
   name: 'kubectl port-forward',
   omitsTls: true,
+  passesTls: true,
   machine: portForwardMachine,
   init: ({ config }): PortForward => ({
     config: config as ForwardConfig,

@@ -8,7 +8,6 @@ import type { GivenFlags } from '../../../../sim/lib/flags/read-flags.ts';
 import { functionsOf, refused } from '../../../../sim/lib/go-template/function-table.ts';
 import { runTemplate } from '../../../../sim/lib/go-template/run.ts';
 import { toLower, toUpper } from '../../../../sim/lib/go-template/strings.ts';
-import { integersIn } from '../../../../sim/lib/go-template/values.ts';
 import { LimitError } from '../../../../sim/lib/limit.ts';
 import { capabilitiesIn, capabilityMask } from '../../../../sim/lib/linux/capabilities.ts';
 import { durationMs, formatMicroTime, parseTime } from '../../../../sim/lib/time/time.ts';
@@ -78,18 +77,22 @@ function printStatuses(statuses: readonly Status[], flags: GivenFlags, io: Comma
   const format = flags.get('--output') ?? 'json';
   if (format === 'json') io.stdout(`${json}\n`);
   else if (format === 'yaml') io.stdout(`${toYaml(JSON.parse(json))}\n`);
-  else if (format === 'go-template') io.stdout(`${filled(flags.get('--template') ?? '', JSON.parse(json))}\n`);
+  else if (format === 'go-template')
+    io.stdout(`${filled(flags.get('--template') ?? '', JSON.parse(json, numberAsText))}\n`);
   else if (format === 'table') throw new CrictlError('the status as a table in crictl', 64);
   else throw new CrictlError(`unsupported format: "${format}"`);
   return 0;
 }
+
+/** crictl decodes numbers as `json.Number`, which is a text. */
+const numberAsText = (_key: string, value: unknown) => (typeof value === 'number' ? String(value) : value);
 
 const functions = { ...functionsOf({ lower: ['s', toLower], upper: ['s', toUpper] }), ...refused('json title') };
 
 /** The real status has more fields, so a missing one is not the user's mistake. */
 function filled(template: string, status: unknown): string {
   try {
-    return runTemplate({ name: 'tmplExecuteRawJSON', text: template }, integersIn(status), {
+    return runTemplate({ name: 'tmplExecuteRawJSON', text: template }, status, {
       functions,
       missing: 'error',
     });

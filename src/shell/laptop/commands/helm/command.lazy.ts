@@ -5,7 +5,7 @@ import { fnv32a } from '../../../../sim/lib/fnv.ts';
 import { statusText } from '../../../../sim/lib/network/http.ts';
 import { isInternetName } from '../../../../sim/lib/network/internet-name.ts';
 import { otherScheme, parseUrl } from '../../../../sim/sh/tools/network/http-messages.ts';
-import type { CommandIo } from '../../context/command.ts';
+import { type CommandIo, KILLED } from '../../context/command.ts';
 import { contextOf } from '../kubectl.ts';
 import { fetchUrl } from '../shared/http-fetch.ts';
 import { complete } from './complete.ts';
@@ -27,9 +27,14 @@ function helmContext(io: CommandIo): HelmContext {
   const seed = `${gateway.world.now}/${host}/helm`;
   return {
     ...contextOf(io, 'Helm/4.1.4'),
+    stderr: (text) => (io.signal.reason === KILLED ? undefined : io.stderr(text)),
     now: () => gateway.now(host),
     fetch: (url) => download(io, url),
     remove: (path) => io.fs.rm(path, { force: true }),
+    afterInterrupt: () =>
+      io.signal.aborted && io.signal.reason !== KILLED
+        ? helmContext({ ...io, signal: new AbortController().signal })
+        : undefined,
     // Random numbers of the laptop, separate from the cluster's, so that typed commands do not change what the cluster does.
     newRandom: () => {
       let n = 0;

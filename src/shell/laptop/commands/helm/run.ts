@@ -22,6 +22,8 @@ export interface HelmContext extends CommandContext {
   remove(path: string): Promise<void>;
   /** Creates a generator of random numbers, 0…1; each call returns the same sequence. */
   newRandom(): () => number;
+  /** After Ctrl-C or SIGTERM, a context whose requests are still sent. */
+  afterInterrupt?(): HelmContext | undefined;
 }
 
 /** kubectl's flags by the equivalent flags of helm. */
@@ -98,6 +100,12 @@ export class HelmRun {
       throw new HelmError(`kubernetes cluster unreachable: ${problem}`);
     }
     return this.opened;
+  }
+
+  /** helm catches Ctrl-C and SIGTERM, to record that the release has failed. @returns undefined if it has got neither */
+  async sessionAfterInterrupt(): Promise<Session | undefined> {
+    const context = this.context.afterInterrupt?.();
+    return context && perform(Session.open(context, this.clusterFlags, `helm ${this.command}`));
   }
 
   environment(): TemplateEnvironment {

@@ -60,6 +60,9 @@ function resultsFrom(start: number, data: unknown, run: Run): unknown[][] {
 /** Go returns the input together with this error, so a filter without an operator takes the path for present. */
 class ErrorWithInput extends JsonPathError {}
 
+/** Go panics there. */
+export class IndexOfNothing extends JsonPathError {}
+
 function walk(input: unknown[], node: PathNode, run: Run): unknown[] {
   switch (node.kind) {
     case 'text':
@@ -130,7 +133,8 @@ function recursive(input: readonly unknown[]): unknown[] {
 function slices(input: readonly unknown[], node: Extract<PathNode, { kind: 'slice' }>): unknown[] {
   const found: unknown[] = [];
   for (const value of input) {
-    if (value === null || value === undefined) continue;
+    if (value === undefined) throw new IndexOfNothing('an index of a missing value');
+    if (value === null) continue;
     if (!Array.isArray(value)) throw new ErrorWithInput(`${operandType(value)} is not array or slice`);
     const { length } = value;
     let start = node.start ?? 0;

@@ -3,6 +3,7 @@
  * @source staging/src/k8s.io/client-go/tools/clientcmd/validation.go, staging/src/k8s.io/client-go/plugin/pkg/client/auth
  */
 
+import { encodeBase64 } from '../../../lib/base64.ts';
 import { errorMessage } from '../../../lib/engine/error-message.ts';
 import { at, objects, record, text, texts } from '../../../lib/fields.ts';
 import { jsonSyntaxError } from '../../../lib/go-json.ts';
@@ -69,7 +70,9 @@ export function* withPluginCredentials(
   // A plugin that calls kubectl with the same user would never end.
   if (context.run === undefined || context.env[EXEC_INFO] !== undefined)
     throw new RawExit(`not simulated: the credential plugin ${command} in a container or inside of another plugin`, 64);
-  const cluster = at(exec, 'provideClusterInfo') === true ? { cluster: { server: target.server } } : {};
+  if (text(exec, 'interactiveMode') === 'Always')
+    throw new RawExit('not simulated: a credential plugin with interactiveMode Always', 64);
+  const cluster = at(exec, 'provideClusterInfo') === true ? { cluster: clusterInfoOf(target) } : {};
   const info = { kind: 'ExecCredential', apiVersion, spec: { ...cluster, interactive: false } };
   const env = Object.fromEntries(
     objects(exec, 'env').map((variable) => [text(variable, 'name'), text(variable, 'value')]),
@@ -80,6 +83,16 @@ export function* withPluginCredentials(
   });
   if (exitCode !== 0) throw failure(`exec: executable ${command} failed with exit code ${exitCode}`);
   return { ...target, ...credentialsIn(stdout, apiVersion) };
+}
+
+function clusterInfoOf({ server, tlsServerName, insecureSkipTlsVerify, certificateAuthority }: ConnectionTarget) {
+  return {
+    server,
+    'tls-server-name': tlsServerName || undefined,
+    'insecure-skip-tls-verify': insecureSkipTlsVerify || undefined,
+    'certificate-authority-data': certificateAuthority && encodeBase64(certificateAuthority),
+    config: null,
+  };
 }
 
 function* isInstalled(context: CommandContext, command: string): Task<boolean> {

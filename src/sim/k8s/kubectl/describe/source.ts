@@ -23,7 +23,15 @@ export class DescribeTarget {
 
   *list(type: string, namespace: string, query: Record<string, string> = {}): Task<readonly JsonObject[]> {
     const path = pathOf(yield* this.session.mapping(type), namespace);
-    return objects(yield* this.session.object({ method: 'GET', path, query: { ...query, limit: '500' } }), 'items');
+    const items: JsonObject[] = [];
+    let next = '';
+    do {
+      const page = { ...query, limit: '500', ...(next !== '' && { continue: next }) };
+      const found = yield* this.session.object({ method: 'GET', path, query: page });
+      items.push(...objects(found, 'items'));
+      next = text(found, 'metadata', 'continue');
+    } while (next !== '');
+    return items;
   }
 
   *get(type: string, namespace: string, name: string): Task<JsonObject> {

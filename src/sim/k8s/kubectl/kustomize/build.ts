@@ -163,7 +163,7 @@ function* gatherDirectory(place: Place, role: 'base' | 'component', before: Gath
   );
 }
 
-const REMOTE = /^https?:|^git@|^github\.com/;
+const REMOTE = /^(https?|ssh|git|file):|^git@|^github\.com/;
 const ON_GITHUB = /^(?:https:\/\/)?github\.com\/([^/]+\/[^/]+?)(?:\.git)?\/+([^?]+?)\/?(?:\?ref=(.+))?$/;
 
 /** The objects of a published manifest, or of a directory on GitHub. The kustomizations that are built in only list files. */

@@ -10,9 +10,9 @@ import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { compactJson, goEscape, toJson } from '../../../lib/json-text.ts';
 import { alignTabs, terminalSafe } from '../../../lib/tabwriter.ts';
 import { JsonPathError, parseJsonPath, relaxedPath } from '../../api/json-path/json-path.ts';
-import { findResults, printResult } from '../../api/json-path/json-path-eval.ts';
+import { findResults, IndexOfNothing, printResult } from '../../api/json-path/json-path-eval.ts';
 import { kindName, type Resource } from '../discovery.ts';
-import { KubectlError } from '../errors.ts';
+import { KubectlError, notSimulated } from '../errors.ts';
 import { resolvePath } from '../paths.ts';
 import type { Session } from '../session.ts';
 import type { Task } from '../task.ts';
@@ -60,8 +60,13 @@ export function* outputPrinter(session: Session, options: PrinterOptions = {}): 
       return namePrinter;
     case 'jsonpath':
     case 'jsonpath-as-json':
-    case 'jsonpath-file':
-      return jsonPathPrinter(name, yield* templateOf(session, name, argument, 'jsonpath'), missingKeys);
+    case 'jsonpath-file': {
+      const path = yield* templateOf(session, name, argument, 'jsonpath');
+      // The real kubectl has floats in an object that it has built itself, and cannot compare them with integers.
+      if (options.typed === true && /[=<>]\s*-?\d+\s*\)\]/.test(path))
+        throw notSimulated('with a JSONPath that compares numbers in an object that no server has returned');
+      return jsonPathPrinter(session, name, path, missingKeys);
+    }
     case 'go-template':
     case 'template':
     case 'go-template-file':
@@ -137,19 +142,28 @@ export function typeAndName(object: JsonObject, resource?: Resource): string {
   return `${type}/${nameOf(object) || '<unknown>'}`;
 }
 
-function jsonPathPrinter(format: string, template: string, missingKeys: boolean): Printer {
+/** These commands print all their objects with one parsed template, which a `{range}` damages in the real kubectl. */
+const WITH_ONE_PRINTER = /^kubectl (create|events|expose|get|replace|scale|set|wait)\b/;
+
+function jsonPathPrinter({ command }: Session, format: string, template: string, missingKeys: boolean): Printer {
   try {
     parseJsonPath(template);
   } catch (error) {
     if (!(error instanceof JsonPathError)) throw error;
     throw new KubectlError(`error parsing jsonpath ${template}, ${error.message}\n`);
   }
+  let isUsed = false;
   return (object) => {
+    if (isUsed && WITH_ONE_PRINTER.test(command) && /\{\s*range\b/.test(template))
+      throw notSimulated('with {range} in a JSONPath for a second object');
+    isUsed = true;
     try {
       return findResults(template, object, missingKeys)
         .map((values) => (format === 'jsonpath-as-json' ? toJson(values) : values.map(printResult).join(' ')))
         .join('');
     } catch (error) {
+      if (error instanceof IndexOfNothing)
+        throw notSimulated('with an index in an empty {range}, on which the real one panics');
       if (!(error instanceof JsonPathError)) throw error;
       throw new KubectlError(
         `error executing jsonpath ${goQuote(template)}: Error executing template: ${error.message}. Printing more information for debugging the template:\n` +

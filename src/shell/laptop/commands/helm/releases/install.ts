@@ -10,7 +10,7 @@ import { type InstallPurpose, type Prepared, prepareInstall } from '../prepare.t
 import type { HelmRun } from '../run.ts';
 import { type Cluster, owned, type ReleaseObject } from './cluster.ts';
 import type { Release } from './release.ts';
-import { adoptable, hooksAt, labelsOf, succeed, waitIfRequested } from './steps.ts';
+import { adoptable, failureOf, hooksAt, labelsOf, storeFailed, succeed, waitIfRequested } from './steps.ts';
 import { NOT_FOUND, Storage } from './storage.ts';
 import { uninstallRelease } from './uninstall.ts';
 
@@ -30,7 +30,7 @@ export async function install(run: HelmRun, purpose: InstallPurpose = { name: ''
   if (purpose.replaces ?? flags.is('replace')) await replaceLast(storage, release);
   await storage.create(release);
   await apply(run, cluster, release, plan).catch((error: unknown) =>
-    failInstall(run, cluster, release, errorMessage(error)),
+    failInstall(run, cluster, release, failureOf(run, error)),
   );
   return succeed(run, storage, release, 'Install complete');
 }
@@ -85,13 +85,13 @@ async function failInstall(run: HelmRun, cluster: Cluster, release: Release, pro
   const { name, info } = release;
   info.status = 'failed';
   info.description = `Release ${goQuote(name)} failed: ${problem}`;
+  await storeFailed(run, cluster, release);
   if (run.flags.is('rollback-on-failure') || run.flags.is('atomic')) {
     await uninstallRelease(run, cluster, name, { keepsHistory: false });
     throw new HelmError(
       `release ${name} failed, and has been uninstalled due to rollback-on-failure being set: ${problem}`,
     );
   }
-  await new Storage(cluster.session, run.namespace).update(release).catch(() => undefined);
   throw new HelmError(problem);
 }
 

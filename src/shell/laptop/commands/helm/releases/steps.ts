@@ -1,7 +1,7 @@
 /** Steps that install, upgrade, rollback and uninstall share. */
 
 import { errorMessage } from '../../../../../sim/lib/engine/error-message.ts';
-import { HelmError } from '../errors.ts';
+import { HelmError, NotSimulated } from '../errors.ts';
 import type { HelmRun } from '../run.ts';
 import type { Cluster, ReleaseObject } from './cluster.ts';
 import { type HookEvent, runHooks } from './hooks.ts';
@@ -67,4 +67,17 @@ export async function succeed(run: HelmRun, storage: Storage, release: Release, 
   release.info.description = run.flags.text('description') || description;
   await storage.update(release);
   return release;
+}
+
+export const failureOf = (run: HelmRun, error: unknown) =>
+  run.context.signal?.aborted === true ? 'context canceled' : errorMessage(error);
+
+/** Stores a release that has failed. @throws HelmError if the user has interrupted helm, which then does nothing more */
+export async function storeFailed(run: HelmRun, cluster: Cluster, release: Release): Promise<void> {
+  const afterInterrupt = await run.sessionAfterInterrupt();
+  await new Storage(afterInterrupt ?? cluster.session, run.namespace).update(release).catch(() => undefined);
+  if (afterInterrupt === undefined) return;
+  run.out(`Release ${release.name} has been cancelled.\n`);
+  const undo = ['atomic', 'rollback-on-failure', 'cleanup-on-fail'].find((flag) => run.flags.is(flag));
+  throw undo === undefined ? new HelmError('context canceled') : new NotSimulated(`--${undo} after an interrupt`);
 }

@@ -17,7 +17,7 @@ import { type Cluster, isSame, owned, type ReleaseObject, UpdateError } from './
 import { install } from './install.ts';
 import type { Release } from './release.ts';
 import { isOnServer, rollBackTo } from './rollback.ts';
-import { adoptable, hooksAt, labelsOf, succeed, waitIfRequested } from './steps.ts';
+import { adoptable, failureOf, hooksAt, labelsOf, storeFailed, succeed, waitIfRequested } from './steps.ts';
 import { Storage } from './storage.ts';
 
 /** @returns the release, and whether it was newly installed */
@@ -158,7 +158,7 @@ async function apply(
     }
     await hooksAt(run, cluster, release, 'post-upgrade', 'post-upgrade hooks failed: ');
   } catch (error) {
-    await failUpgrade(run, cluster, release, created, errorMessage(error));
+    await failUpgrade(run, cluster, release, created, failureOf(run, error));
   }
 }
 
@@ -175,7 +175,7 @@ async function failUpgrade(
   run.log('WARN', 'upgrade failed', { name, error: problem });
   info.status = 'failed';
   info.description = `Upgrade ${goQuote(name)} failed: ${problem}`;
-  await storage.update(release).catch(() => undefined);
+  await storeFailed(run, cluster, release);
   if (flags.is('cleanup-on-fail')) await cluster.delete(created, 'Background');
   if (!flags.is('rollback-on-failure') && !flags.is('atomic')) throw new HelmError(problem);
   const revisions = await storage.history(name);

@@ -14,7 +14,7 @@ import { isVersion } from '../chart.ts';
 import { HelmError, NotSimulated } from '../errors.ts';
 import type { HelmRun } from '../run.ts';
 import { type ChartIndex, digestOf, findVersion, type IndexEntry, readIndex } from './chart-index.ts';
-import { isAbsentChart, publishedVersions } from './internet.ts';
+import { absentCharts, publishedVersions } from './internet.ts';
 import { cachedIndexPath, readRepositories } from './repository-files.ts';
 
 export interface Downloaded {
@@ -66,7 +66,7 @@ async function urlOf(run: HelmRun, reference: string): Promise<string> {
 
 /** The built-in repositories have only some charts, and only their newest versions. */
 function checkBuiltIn(repositoryUrl: string, name: string, wanted: string): void {
-  if (isAbsentChart(repositoryUrl, name)) throw new NotSimulated(`the chart ${name}`);
+  if (absentCharts(repositoryUrl).includes(name)) throw new NotSimulated(`the chart ${name}`);
   const versions = publishedVersions(repositoryUrl, name);
   const [newest] = versions;
   if (

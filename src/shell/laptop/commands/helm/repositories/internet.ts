@@ -53,11 +53,10 @@ export function publishedVersions(repositoryUrl: string, name: string): readonly
   return Object.keys(charts?.find((chart) => chart.name === name)?.versions ?? {});
 }
 
-/** Whether a repository really has a chart that is not built in. */
-export function isAbsentChart(repositoryUrl: string, name: string): boolean {
+/** The charts that a repository really has, but that are not built in. */
+export function absentCharts(repositoryUrl: string): readonly string[] {
   const base = repositoryUrl.replace(/\/+$/, '');
-  const found = repositories.find(({ urls }) => urls.includes(base));
-  return found?.absent?.split(' ').includes(name) === true;
+  return repositories.find(({ urls }) => urls.includes(base))?.absent?.split(' ') ?? [];
 }
 
 /** The newest version of each built-in chart, as Artifact Hub lists them. */

@@ -8,12 +8,12 @@ import { compareText, text, texts } from '../../../../../sim/lib/fields.ts';
 import { goRegex } from '../../../../../sim/lib/regex/go-regex.ts';
 import { parseVersion } from '../../../../../sim/lib/versions/semver.ts';
 import { parseRange } from '../../../../../sim/lib/versions/semver-range.ts';
-import { HelmError } from '../errors.ts';
+import { HelmError, NotSimulated } from '../errors.ts';
 import { columns, printAs } from '../releases/reports.ts';
 import type { HelmRun } from '../run.ts';
 import { type IndexEntry, versionOf } from './chart-index.ts';
 import { cachedIndex } from './download.ts';
-import { publishedCharts } from './internet.ts';
+import { absentCharts, publishedCharts, publishedVersions } from './internet.ts';
 import { readRepositories } from './repository-files.ts';
 
 interface SearchResult {
@@ -34,14 +34,24 @@ async function searchRepositories(run: HelmRun): Promise<void> {
   const isAllowed = rangeOf(run);
   const score = scorer(run);
   const found: SearchResult[] = [];
-  for (const { name: repository } of known) {
+  const lacking: string[] = [];
+  const wantsOlder = flags.changed('version') || flags.is('versions');
+  for (const { name: repository, url } of known) {
     const index = await cachedIndex(run, repository).catch(() => undefined);
     if (index === undefined) {
       run.log('WARN', 'repo is corrupt or missing', { repo: repository });
       continue;
     }
+    const matches = (chart: string) => score([chart, `${repository}/${chart}`]) !== undefined;
+    lacking.push(
+      ...absentCharts(url)
+        .filter(matches)
+        .map((chart) => `${repository}/${chart}`),
+    );
     for (const [chart, entries] of index) {
       const name = `${repository}/${chart}`;
+      if (wantsOlder && matches(chart) && publishedVersions(url, chart).length > 0)
+        lacking.push(`older versions of ${name}`);
       const allowed = entries.filter((entry) => isAllowed(versionOf(entry)));
       for (const entry of flags.is('versions') ? allowed : allowed.slice(0, 1)) {
         const place = score([chart, name, text(entry, 'description'), texts(entry, 'keywords').join(' ')]);
@@ -56,6 +66,12 @@ async function searchRepositories(run: HelmRun): Promise<void> {
     app_version: text(entry, 'appVersion'),
     description: text(entry, 'description'),
   }));
+  if (lacking.length > 0)
+    tellLacking(
+      run,
+      rows,
+      lacking.length > 3 ? 'the other charts and versions of these repositories' : lacking.join(', '),
+    );
   print(run, rows, ['NAME', 'CHART VERSION', 'APP VERSION', 'DESCRIPTION']);
 }
 
@@ -95,7 +111,15 @@ async function searchHub(run: HelmRun): Promise<void> {
   }));
   const withUrl = run.flags.is('list-repo-url');
   const header = ['URL', 'CHART VERSION', 'APP VERSION', 'DESCRIPTION', ...(withUrl ? ['REPO URL'] : [])];
+  tellLacking(run, rows, 'the charts of Artifact Hub that are not built in');
   print(run, rows, header);
+}
+
+/** A short list is still of use, but an empty one would deny what exists. */
+function tellLacking(run: HelmRun, rows: readonly object[], what: string): void {
+  const limit = new NotSimulated(what);
+  if (rows.length === 0) throw limit;
+  run.context.stderr(`${limit.message}\n`);
 }
 
 function print(run: HelmRun, rows: readonly object[], header: readonly string[]): void {
