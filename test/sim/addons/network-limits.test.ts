@@ -7,10 +7,10 @@ import { ignoredSettings } from '../../../src/sim/linux/cni/ignored-settings.ts'
 
 test.each([
   [{ type: 'bridge', isDefaultGateway: true }, []],
-  [{ type: 'bridge', ipam: { routes: [{ dst: '0.0.0.0/0' }] }, vlan: 7 }, ['bridge vlan']],
-  [{ type: 'bridge', ipam: {} }, ['bridge without a default route']],
-  [{ type: 'firewall', ingressPolicy: 'same-bridge' }, ['firewall ingressPolicy']],
-  [{ type: 'bandwidth', capabilities: {} }, ['bandwidth kubernetes.io/egress-bandwidth']],
+  [{ type: 'bridge', ipam: { routes: [{ dst: '0.0.0.0/0' }] }, vlan: 7 }, ['bridge with vlan, which has no effect']],
+  [{ type: 'bridge', ipam: {} }, ['bridge without a default route; pods get one']],
+  [{ type: 'firewall', ingressPolicy: 'same-bridge' }, ['firewall with ingressPolicy, which has no effect']],
+  [{ type: 'bandwidth', capabilities: {} }, ['bandwidth with kubernetes.io/egress-bandwidth, which has no effect']],
 ])('the CNI plugin %j ignores %j', (plugin, ignored) => {
   expect(ignoredSettings(plugin, { 'kubernetes.io/egress-bandwidth': '1M' })).toEqual(ignored);
 });

@@ -34,8 +34,7 @@ export function addToNetwork(io: Io, config: CniConfig, sandbox: string, annotat
     const result = findPlugin(io, type) ?? runPlugin(io, config.network, plugin, sandbox);
     if (typeof result !== 'string') {
       if (result !== undefined) ips = result;
-      for (const what of ignoredSettings(plugin, annotations))
-        io.meetLimit(`not simulated: ${what}`, { setting: { program: 'cni', isFatal: false } });
+      for (const what of ignoredSettings(plugin, annotations)) io.meetLimit(`not simulated: CNI plugin ${what}`);
       continue;
     }
     removeFromNetwork(io, ips[0] ?? '');

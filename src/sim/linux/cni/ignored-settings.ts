@@ -22,11 +22,13 @@ const ANNOTATIONS: Readonly<Record<string, RegExp>> = {
 export function ignoredSettings(plugin: PluginConfig, annotations: StringMap): string[] {
   const { type } = plugin;
   const known = `${COMMON} ${KNOWN[type] ?? ''}`.split(' ');
-  return [
+  const ignored = [
     ...Object.keys(plugin).filter((name) => !known.includes(name)),
-    ...(type === 'bridge' && !hasDefaultRoute(plugin) ? ['without a default route'] : []),
     ...Object.keys(annotations).filter((name) => ANNOTATIONS[type]?.test(name)),
-  ].map((setting) => `${type} ${setting}`);
+  ].map((setting) => `${type} with ${setting}, which has no effect`);
+  return type === 'bridge' && !hasDefaultRoute(plugin)
+    ? [...ignored, 'bridge without a default route; pods get one']
+    : ignored;
 }
 
 /** Every pod gets one here. */
