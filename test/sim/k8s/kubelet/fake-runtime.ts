@@ -92,7 +92,7 @@ export class FakeRuntime {
         fileBytes: 0,
       };
       const containers = new Map([[id, charge]]);
-      memory.pods.set(id, { uid: podUid, limitBytes: 0, containers, leftBytes: 0, killed: new Set() });
+      memory.pods.set(id, { uid: podUid, containers, leftBytes: 0, killed: new Set() });
     }
     memory.podsBytes = [...memory.pods.values()].reduce((sum, pod) => sum + podBytes(pod), 0);
   }

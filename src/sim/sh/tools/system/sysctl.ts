@@ -6,7 +6,6 @@ import { readText } from '../../files.ts';
 import { write } from '../../streams.ts';
 import { ShellError, type ShellRun } from '../../task.ts';
 import type { SimpleTool } from '../../tool.ts';
-import { isOnMachine } from '../coreutils.ts';
 import { NO_FILE, report } from '../files/file-messages.ts';
 import { pathsIn } from '../operands.ts';
 import { inDialect, notSimulated, readOptions, type ToolOptions } from '../options.ts';
@@ -85,13 +84,9 @@ function showOrSet(run: ShellRun, options: ToolOptions, name: string, newValue: 
 /** Limits that a small value would make felt. */
 const COUNTS = /^(fs\.(file-max|nr_open)|kernel\.(pid_max|threads-max)|vm\.max_map_count)$/;
 const FEW = 10_000;
-/** Each pod has its own value of these; the others are the node's. */
-const OF_NAMESPACE = /^(net\.|kernel\.(shm|msg|sem|hostname|domainname)|fs\.mqueue\.)/;
 
 function noteIfWithoutEffect(run: ShellRun, name: string, value: string): void {
   if (COUNTS.test(name) && Number(value) < FEW) run.io.meetLimit(`not simulated: the effect of so low a ${name}`);
-  else if (!isOnMachine(run) && !OF_NAMESPACE.test(name))
-    run.io.meetLimit(`not simulated: setting ${name} of the node from a pod; only this pod shows the new value`);
 }
 
 /** A value that is refused does not keep the others of its file from being set. */
