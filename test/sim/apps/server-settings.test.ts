@@ -131,3 +131,13 @@ it('Python holds its output back until it is flushed', () => {
     'held',
   ]);
 });
+
+it('memcached refuses a meta command, and zkCli.sh an ephemeral node', () => {
+  const node = booted();
+  const { box } = runPod(node, 'cache', 'memcached');
+  node.run(1);
+  expect(node.ask(`${box.ip}:11211`, { text: 'mg a v\r\n' })).toMatchObject({
+    text: 'SERVER_ERROR not simulated: the meta command mg\r\n',
+  });
+  expect(started('zookeeper:3.9').sh('zkCli.sh create -e /a b').at(-1)).toBe('not simulated: zkCli.sh create -e /a b');
+});
