@@ -1,6 +1,6 @@
 /**
  * Records Events about objects: repetitions are merged, and frequent ones are rate limited. Models client-go/tools/record (aggregation by
- * object, reason and message; per source and object a burst of 25, then one every five minutes).
+ * object, reason and message; per source, object and type a burst of 25, then one every five minutes).
  */
 
 import { hasTag } from '../../kernel/events.ts';
@@ -19,7 +19,7 @@ export interface EventRecorder {
   readonly seen: Map<string, SeenEvent>;
   /** Recent messages by object, type and reason, to detect similar Events. Oldest first, limited to CACHE. */
   readonly similar: Map<string, { readonly messages: Set<string>; at: number }>;
-  /** Rate limiter tokens per object. */
+  /** Rate limiter tokens per object and type, so that normal Events do not hold up warnings. */
   readonly buckets: Map<string, { tokens: number; at: number }>;
   nextId: number;
 }
@@ -80,12 +80,13 @@ export function recordEvent(
   const isAggregated = shouldAggregate(recorder, kind, text, io.now);
   const message = isAggregated ? `(combined from similar events): ${text}` : text;
   const key = isAggregated ? kind : `${kind}|${about.fieldPath ?? ''}|${text}`;
-  if (!allow(recorder, source, io.now)) return;
+  const known = recorder.seen.get(key);
+  // A repetition that the rate limit drops still counts in the next write.
+  if (known !== undefined) known.count++;
+  if (!allow(recorder, `${source}|${type}`, io.now)) return;
   const now = formatTime(io.wallMs());
   const tag: RecorderTag = { event: key };
-  const known = recorder.seen.get(key);
   if (known !== undefined) {
-    known.count++;
     known.at = io.now;
     recorder.seen.delete(key);
     recorder.seen.set(key, known);

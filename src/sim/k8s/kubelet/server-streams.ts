@@ -22,8 +22,8 @@ export function serveLog(
 ): void {
   const query = request.query ?? {};
   const { name } = pod.pod.metadata;
-  // During the restart back-off, the exited instance is both the current and the previous one.
-  const waits = container.waiting !== undefined && container.current?.state === 'CONTAINER_EXITED';
+  // While the status says that the container waits, the exited instance is both the current and the previous one.
+  const waits = container.reportedWaiting !== undefined && container.current?.state === 'CONTAINER_EXITED';
   const instance = isOn(query, 'previous') && !waits ? container.previous : container.current;
   if (instance === undefined) {
     const message = isOn(query, 'previous')

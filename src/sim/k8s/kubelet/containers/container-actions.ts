@@ -3,7 +3,6 @@
 import type { Io } from '../../../kernel/io.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
 import { formatGoDuration } from '../../../lib/time/time.ts';
-import { MILLISECOND } from '../../../lib/units.ts';
 import { environmentView, fetchObjects } from '../objects.ts';
 import { type ContainerEvent, type ContainerWorker, POST_START_ERROR, type PodWorker, specOf } from '../pods/worker.ts';
 import { logSkippedPod, recordContainerEvent } from '../record.ts';
@@ -12,10 +11,12 @@ import { containerConfig, writeHostsFile } from './container-config.ts';
 import type { ContainerContext } from './container-context.ts';
 import { environmentObjects } from './environment.ts';
 import { ensureImages } from './images.ts';
-import { beginProbes, endProbes, isStillProbed, requestSync, SYNC_FREQUENCY_US } from './probe-timers.ts';
+import { beginProbes, endProbes, exitNoticedAt, isStillProbed, requestSync } from './probe-timers.ts';
+import { beginSync, recordWaiting, retryDelayMs } from './retries.ts';
 
 const FIRST_BACK_OFF_MS = 10_000;
-const RESYNC_MS = 10_000;
+/** A start that fails in these ways leaves an instance that has exited, and its reason is reported beside that exit. */
+const FAILED_STARTS: ReadonlySet<string | undefined> = new Set([POST_START_ERROR, 'RunContainerError']);
 
 export const SERVICES_NOT_READ: ContainerEvent = {
   type: 'CREATE_FAILED',
@@ -31,7 +32,7 @@ export function requestImage(context: ContainerContext): void {
 export function setWaiting(context: ContainerContext, event: ContainerEvent): void {
   if (!('reason' in event)) return;
   const { me, io, pod, container } = context;
-  container.waiting = { reason: event.reason, message: event.message };
+  recordWaiting(context, { reason: event.reason, message: event.message });
   const isImage = event.type === 'IMAGE_FAILED';
   recordContainerEvent(me, io, pod, container, 'Warning', 'Failed', `Error: ${isImage ? event.reason : event.message}`);
   if (event.reason !== 'ImagePullBackOff') logSyncError(io, pod, container, event.reason, event.message);
@@ -88,6 +89,7 @@ export function recordRunning(context: ContainerContext): void {
   const { me, io, pod, container } = context;
   container.waiting = undefined;
   if (container.current?.state !== 'CONTAINER_RUNNING') return;
+  beginSync(context);
   container.replaced = false;
   beginProbes(me, io, pod, container);
 }
@@ -114,6 +116,10 @@ export function stopKillingProbes({ io, pod, container }: ContainerContext): voi
 
 export function recordExit(context: ContainerContext): void {
   const { io, pod, container } = context;
+  if (!FAILED_STARTS.has(container.waiting?.reason)) container.waiting = undefined;
+  beginSync(context);
+  // The sync that kills a container also tries to start it again, and the exit causes the next sync.
+  container.earlySyncAt = container.replaced ? io.now : exitNoticedAt(io, container);
   if (isStillProbed(pod)) stopKillingProbes(context);
   else stopProbes(context);
   // After a back-off, only the restart policy decides.
@@ -121,7 +127,6 @@ export function recordExit(context: ContainerContext): void {
   container.termination = undefined;
   container.ready = false;
   container.started = false;
-  if (container.waiting?.reason !== POST_START_ERROR) container.waiting = undefined;
   requestSync(io, pod);
   const ended = container.current;
   if (ended !== undefined) {
@@ -145,11 +150,12 @@ export function raiseBackOff({ me, io, container }: ContainerContext): void {
   container.backOffAtMs = io.wallMs();
 }
 
-export function reportBackOff({ me, io, pod, container }: ContainerContext): void {
+export function reportBackOff(context: ContainerContext): void {
+  const { me, io, pod, container } = context;
   const { namespace, name } = pod.pod.metadata;
   const who = `${name}_${namespace}(${pod.uid})`;
   const message = `back-off ${formatGoDuration(container.backOffMs * 1_000)} restarting failed container=${container.name} pod=${who}`;
-  container.waiting = { reason: 'CrashLoopBackOff', message };
+  recordWaiting(context, { reason: 'CrashLoopBackOff', message });
   recordContainerEvent(
     me,
     io,
@@ -162,15 +168,9 @@ export function reportBackOff({ me, io, pod, container }: ContainerContext): voi
   logSyncError(io, pod, container, 'CrashLoopBackOff', message);
 }
 
-/** Time until the next check: the rest of the back-off, at most a minute, plus up to 50 % jitter. */
-export function backOffDelayMs({ me, io, container }: ContainerContext): number {
-  const rest = Math.min(Math.max(0, remainingMs(container, io.wallMs(), capMs(me))), SYNC_FREQUENCY_US / MILLISECOND);
-  return rest * (1 + io.random() / 2);
-}
-
-/** @param soon  retry within one to two seconds, because another event (the sandbox becomes ready) triggers a sync */
-export function resyncMs({ io }: ContainerContext, soon = false): number {
-  return soon ? 1_000 * (1 + io.random()) : RESYNC_MS * (1 + io.random() / 2);
+export function backOffDelayMs(context: ContainerContext): number {
+  const { me, io, container } = context;
+  return retryDelayMs(context, remainingMs(container, io.wallMs(), capMs(me)));
 }
 
 /**

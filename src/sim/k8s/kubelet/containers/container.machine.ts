@@ -1,6 +1,6 @@
 /**
  * One container as the kubelet sees it: pull the image, create, start, run, and back off after crashes.
- * State names are the words that `kubectl get pods` shows. Models pkg/kubelet/kuberuntime.
+ * State names are the words that `kubectl get pods` shows, one sync later (`retries.ts`). Models pkg/kubelet/kuberuntime.
  * Delays: the crash back-off doubles from 10 s to 300 s and resets after running for twice its cap; the image back-off is the same.
  */
 import { givenByKernel, setup } from '../../../kernel/statechart.ts';
@@ -23,7 +23,6 @@ import {
   recordRunning,
   reportBackOff,
   requestImage,
-  resyncMs,
   setWaiting,
   startContainer,
   stopKillingProbes,
@@ -31,6 +30,7 @@ import {
 } from './container-actions.ts';
 import type { ContainerContext } from './container-context.ts';
 import { runPostStart } from './hooks.ts';
+import { beginSync, expectSandboxSync, retryDelayMs } from './retries.ts';
 import { killContainer } from './termination.ts';
 
 type Args = { context: ContainerContext; event: ContainerEvent };
@@ -52,11 +52,14 @@ export const containerMachine = setup({
     raiseBackOff: ({ context }: Args) => raiseBackOff(context),
     reportBackOff: ({ context }: Args) => reportBackOff(context),
     adopt: ({ context }: Args) => adopt(context),
+    beginSync: ({ context }: Args) => beginSync(context),
+    expectSandboxSync: ({ context }: Args) => expectSandboxSync(context),
     forgetReplacement: ({ context: { container } }: Args) => {
       container.replaced = false;
     },
     reset: ({ context: { container } }: Args) => {
       container.waiting = undefined;
+      container.reportedWaiting = undefined;
       container.termination = undefined;
       container.ready = false;
       container.started = false;
@@ -83,9 +86,7 @@ export const containerMachine = setup({
     hasExited: ({ context: { container } }) => container.current?.state === 'CONTAINER_EXITED',
   },
   delays: {
-    resync: ({ context }) => resyncMs(context),
-    pullRetry: ({ context }) =>
-      resyncMs(context, context.container.pullBackOffMs === 10_000 && context.container.current === undefined),
+    resync: ({ context }) => retryDelayMs(context),
     backOff: ({ context }) => backOffDelayMs(context),
   },
 }).createMachine({
@@ -99,7 +100,7 @@ export const containerMachine = setup({
   states: {
     ContainerCreating: {
       description: 'Waits for the pod sandbox and for the containers that come before it.',
-      on: { START: 'Pulling', ADOPT: 'Adopted' },
+      on: { START: { target: 'Pulling', actions: 'expectSandboxSync' }, ADOPT: 'Adopted' },
     },
     Adopted: {
       description: 'Takes over a container that was running or had exited when the kubelet started.',
@@ -126,21 +127,25 @@ export const containerMachine = setup({
     },
     ErrImagePull: {
       description: 'The last pull has failed; waits for the next sync of the pod.',
+      exit: 'beginSync',
       on: { SPEC_CHANGED: 'Pulling' },
-      after: { pullRetry: 'Pulling' },
+      after: { resync: 'Pulling' },
     },
     ImagePullBackOff: {
       description: 'Waits between failed pulls, from 10 seconds doubling to 5 minutes.',
+      exit: 'beginSync',
       on: { SPEC_CHANGED: 'Pulling' },
-      after: { pullRetry: 'Pulling' },
+      after: { resync: 'Pulling' },
     },
     ErrImageNeverPull: {
       description: 'The image is not on the node, and the pull policy is Never.',
+      exit: 'beginSync',
       on: { SPEC_CHANGED: 'Pulling' },
       after: { resync: 'Pulling' },
     },
     InvalidImageName: {
       description: 'The name of the image cannot be parsed.',
+      exit: 'beginSync',
       on: { SPEC_CHANGED: 'Pulling' },
       after: { resync: 'Pulling' },
     },
@@ -158,11 +163,13 @@ export const containerMachine = setup({
     },
     CreateContainerConfigError: {
       description: 'The configuration cannot be built, for example because a ConfigMap, a Secret or a key is missing.',
+      exit: 'beginSync',
       on: { SPEC_CHANGED: 'Pulling' },
       after: { resync: 'Pulling' },
     },
     CreateContainerError: {
       description: 'The runtime has not created the container; waits for the next sync of the pod.',
+      exit: 'beginSync',
       after: { resync: 'Pulling' },
     },
     Starting: {
@@ -180,6 +187,7 @@ export const containerMachine = setup({
     },
     RunContainerError: {
       description: "The start has failed, or only the runtime's reply was lost and the container is running.",
+      exit: 'beginSync',
       on: { RUNNING: 'Running', EXITED: 'Exited' },
       after: { resync: 'Exited' },
     },
@@ -211,6 +219,7 @@ export const containerMachine = setup({
     CrashLoopBackOff: {
       description: 'Waits before the next restart, from 10 seconds doubling to 5 minutes.',
       entry: 'reportBackOff',
+      exit: 'beginSync',
       on: { SPEC_CHANGED: { target: 'Pulling', actions: 'raiseBackOff' } },
       after: {
         backOff: [

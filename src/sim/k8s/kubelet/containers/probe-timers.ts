@@ -22,7 +22,7 @@ import { setTimer } from '../timers.ts';
 const KINDS: readonly ProbeKind[] = ['startup', 'liveness', 'readiness'];
 export const SYNC_FREQUENCY_US = 60 * SECOND;
 /** A sync waits for a list of containers that is newer than the sync before, and the kubelet makes one each second. */
-const SYNC_GAP_US = SECOND;
+export const SYNC_GAP_US = SECOND;
 /** The real kubelet counts as just started for a whole period. Here that would also delay the first pods of every new cluster. */
 const JUST_STARTED_US = 10 * SECOND;
 
@@ -94,6 +94,15 @@ export function endProbes(io: Io, pod: PodWorker, container: ContainerWorker, ki
     state.result = undefined;
     io.clearTimer(timerOf(pod, container, kind));
   }
+}
+
+/**
+ * When a probe notices that the container has exited. Its result then changes, which causes a sync of the pod.
+ * The result of a readiness probe that the container has not passed stays the same.
+ */
+export function exitNoticedAt(io: Io, { probes, ready }: ContainerWorker): Us | undefined {
+  const noticing = [...probes].filter(([kind, { isActive }]) => kind !== 'readiness' || ready || !isActive);
+  return noticing.length === 0 ? undefined : Math.min(...noticing.map(([, state]) => tickFrom(state, io.now)));
 }
 
 /** Marks the probe as running, and uses up the ticks until now. */

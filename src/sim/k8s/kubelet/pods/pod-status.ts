@@ -10,7 +10,14 @@ import type { Condition, Container, ContainerState, ContainerStatus, Pod, PodSta
 import { canRestartAll, RESTARTING_ALL, restarts } from '../containers/restart-policy.ts';
 import { podPhase } from './pod-phase.ts';
 import { containerResources, podResources } from './resource-status.ts';
-import { type ContainerWorker, containerSpec, isBlockedByPostStart, type PodWorker, runtimeState } from './worker.ts';
+import {
+  type ContainerWorker,
+  containerSpec,
+  isBlockedByPostStart,
+  type PodWorker,
+  runtimeState,
+  type WaitingReason,
+} from './worker.ts';
 
 export interface StatusView {
   readonly hostIps: readonly string[];
@@ -154,8 +161,11 @@ function statusBefore(worker: PodWorker, container: ContainerWorker): ContainerS
 }
 
 /** The container was killed to be replaced, and its next instance has neither started nor failed to. */
-export function isBetweenInstances({ state }: PodWorker, { replaced, current, waiting }: ContainerWorker): boolean {
-  return state === 'Running' && replaced && current?.state !== 'CONTAINER_RUNNING' && waiting === undefined;
+export function isBetweenInstances(
+  { state }: PodWorker,
+  { replaced, current, reportedWaiting }: ContainerWorker,
+): boolean {
+  return state === 'Running' && replaced && current?.state !== 'CONTAINER_RUNNING' && reportedWaiting === undefined;
 }
 
 /** What the API knows about an exited container that the runtime has removed. @source pkg/kubelet/kubelet_pods.go convertToAPIContainerStatuses */
@@ -180,7 +190,7 @@ function containerStatus(
   { images }: StatusView,
 ): ContainerStatus {
   const spec = containerSpec(pod, worker.name);
-  const { current, previous, waiting } = worker;
+  const { current, previous, reportedWaiting: waiting } = worker;
   let state: ContainerState;
   let lastState: ContainerState = {};
   if (current === undefined) {
@@ -228,7 +238,7 @@ function endedState(container: CriContainer): ContainerState {
     : runtimeState(container, formatTime);
 }
 
-function named({ reason, message }: { readonly reason: string; readonly message: string }) {
+function named({ reason, message }: WaitingReason) {
   return message === '' ? { reason } : { reason, message };
 }
 

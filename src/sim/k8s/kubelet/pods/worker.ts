@@ -38,6 +38,11 @@ export interface ProbeState {
   busy: boolean;
 }
 
+export interface WaitingReason {
+  readonly reason: string;
+  readonly message: string;
+}
+
 export interface ContainerWorker {
   readonly name: string;
   readonly kind: ContainerKind;
@@ -49,8 +54,12 @@ export interface ContainerWorker {
   previous: CriContainer | undefined;
   /** Number of instances so far, minus one. */
   attempt: number;
-  /** Why the container is not running, for its waiting state; undefined if there is no reason yet. */
-  waiting: { readonly reason: string; readonly message: string } | undefined;
+  /** Why its last start has failed or has to wait; undefined if there is no reason yet. */
+  waiting: WaitingReason | undefined;
+  /** The reason in the pod's status, which lags one sync behind: see containers/retries.ts. */
+  reportedWaiting: WaitingReason | undefined;
+  /** When an event of the runtime or a probe causes a sync, which may come before the retry of a failed start. */
+  earlySyncAt: Us | undefined;
   /** Crash back-off: current length and when it was last raised. */
   backOffMs: number;
   backOffAtMs: number;
@@ -328,6 +337,8 @@ export function newContainerWorker(name: string, kind: ContainerKind): Container
     previous: undefined,
     attempt: -1,
     waiting: undefined,
+    reportedWaiting: undefined,
+    earlySyncAt: undefined,
     backOffMs: 0,
     backOffAtMs: 0,
     pullBackOffMs: 0,
