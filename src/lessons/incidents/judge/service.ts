@@ -3,6 +3,7 @@
 import type { Files } from '../../../platform/files.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../sim/cluster/world.ts';
+import type { ContainerStatus } from '../../../sim/k8s/api/types.ts';
 import { list, text } from '../../../sim/lib/fields.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import { podsOwnedBy, viewOf } from '../../goals/cluster-view.ts';
@@ -91,8 +92,10 @@ export function isReleaseUnderWay(world: World, system: System, sinceUs: number)
     ...(status?.initContainerStatuses ?? []),
     ...(status?.containerStatuses ?? []),
   ]);
-  return (
-    !conditions.some((each) => text(each, 'type') === 'ReplicaFailure') &&
-    containers.every(({ state }) => !state?.waiting || STARTING.includes(state.waiting.reason ?? ''))
-  );
+  return !conditions.some((each) => text(each, 'type') === 'ReplicaFailure') && !containers.some(hasFailed);
+}
+
+function hasFailed({ state }: ContainerStatus): boolean {
+  if (state?.waiting) return !STARTING.includes(state.waiting.reason ?? '');
+  return (state?.terminated?.exitCode ?? 0) !== 0;
 }

@@ -248,7 +248,7 @@ describe('a pod created through the API', () => {
     });
     expect(cluster.pod('again')?.status).toMatchObject({
       phase: 'Running',
-      containerStatuses: [{ restartCount: 1, state: { waiting: { reason: 'CrashLoopBackOff' } } }],
+      containerStatuses: [{ restartCount: 1, state: { terminated: { reason: 'Error' } } }],
     });
     expect(cluster.ask('GET', '/api/v1/namespaces/default/pods/good/log').body).toBe('done\n');
   });

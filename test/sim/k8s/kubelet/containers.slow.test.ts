@@ -107,7 +107,10 @@ describe('a postStart hook', () => {
     hooked('refused', { httpGet: { port: 81 } });
     cluster.run(120);
     for (const name of ['failing', 'refused']) {
-      expect(first(cluster, name)).toMatchObject({ ready: false, state: { waiting: { reason: 'CrashLoopBackOff' } } });
+      expect(first(cluster, name)).toMatchObject({
+        ready: false,
+        state: { waiting: { reason: 'PostStartHookError' } },
+      });
       const events = cluster.events(name);
       expect(events).toContain('FailedPostStartHook: PostStartHook failed');
       expect(events).toContain('Killing: FailedPostStartHook');

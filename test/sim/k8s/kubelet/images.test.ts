@@ -29,7 +29,7 @@ describe('the pull policy', () => {
     const node = withImages('docker.io/library/app:1', 'docker.io/shop/web:1').start({}, { containers });
     expect(node.summary()).toBe('Pending c0=running c1=running c2=running c3=ErrImageNeverPull');
     expect(node.containerStatus('c1').image).toBe('docker.io/shop/web:1');
-    expect(node.warnings()).toEqual([
+    expect([...new Set(node.warnings())]).toEqual([
       'ErrImageNeverPull: Container image "app:2" is not present with pull policy of Never',
       'Failed: Error: ErrImageNeverPull',
     ]);
@@ -61,9 +61,14 @@ describe('a pull', () => {
     const node = new LoneKubelet();
     node.runtime.errors.set('PullImage', 'rpc error: code = Unknown desc = denied');
     expect(node.start({ image: 'app:2' }).containerStatus().state?.waiting).toEqual({
+      reason: 'ErrImagePull',
+      message: 'denied',
+    });
+    expect(node.run(16).containerStatus().state?.waiting).toEqual({
       reason: 'ImagePullBackOff',
       message: 'Back-off pulling image "app:2": ErrImagePull: denied',
     });
+    expect(node.warnings().filter((each) => each.endsWith('ImagePullBackOff'))).toHaveLength(1);
     expect([...new Set(node.warnings())]).toEqual([
       'Failed: Failed to pull image "app:2": denied',
       'Failed: Error: ErrImagePull',

@@ -125,6 +125,7 @@ describe('a container', () => {
       { volumeMounts: [{ ...volumeMounts[0], subPath: 'l' }] },
       { initContainers, volumes: [{ name: 'v', emptyDir: {} }] },
     );
+    cluster.run(15);
     expect(statusOf(name)?.waiting?.message).toBe('failed to prepare subPath for volumeMount "v" of container "main"');
   });
 

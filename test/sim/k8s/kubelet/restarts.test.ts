@@ -50,12 +50,29 @@ describe('the restart back-off', () => {
   });
 
   it.each([
-    [20, 'Running web=CrashLoopBackOff'],
+    [20, 'Running web=Error'],
     [31, 'Running web=running'],
   ])('is forgotten only after twice its maximum: an exit after %i seconds gives %s', (seconds, summary) => {
     const node = capped(15).start().exit('web', 1).run(seconds).exit('web', 1);
     expect(node.summary()).toBe(summary);
     if (seconds > 30) expect(delays(node.exit('web', 1))).toEqual(['10s']);
+  });
+
+  it('shows as CrashLoopBackOff only once it is longer than the minute between two syncs', () => {
+    const node = new LoneKubelet().start(exits(1));
+    const shown = () => `${delays(node).at(-1)} ${node.summary()}`;
+    const seconds = Array.from({ length: 600 }, () => node.run(1) && shown());
+    const secondsOf = (text: string) => seconds.filter((each) => each === text).length;
+    for (const delay of ['10s', '20s', '40s'])
+      expect(secondsOf(`${delay} Running web=CrashLoopBackOff`)).toBeLessThan(3);
+    expect(secondsOf('2m40s Running web=Error')).toBeGreaterThanOrEqual(59);
+    expect(secondsOf('2m40s Running web=CrashLoopBackOff')).toBeGreaterThanOrEqual(69);
+  });
+
+  it('shows as CrashLoopBackOff as soon as a probe has noticed the exit', () => {
+    const livenessProbe = { exec: { command: ['true'] }, periodSeconds: 5 };
+    const node = new LoneKubelet().start({ livenessProbe }).exit('web', 1).exit('web', 1);
+    expect(node.run(5).summary()).toBe('Running web=CrashLoopBackOff');
   });
 
   it('ends with a new image, and with the pod', () => {
@@ -76,13 +93,13 @@ describe('a pod with init containers', () => {
 
   it('repeats one that fails, and starts nothing after it', () => {
     const node = new LoneKubelet().start({}, { initContainers: [containerOf('init', exits(1))] });
-    expect([started(node), node.summary()]).toEqual(['init init', 'Pending init=CrashLoopBackOff web=PodInitializing']);
+    expect([started(node), node.summary()]).toEqual(['init init', 'Pending init=Error web=PodInitializing']);
   });
 
   it('goes on while a sidecar that has started backs off', () => {
     const node = new LoneKubelet().start({}, { initContainers: [side, containerOf('init')] });
     expect(node.exit('side', 1).exit('side', 1).exit('init', 0).summary()).toBe(
-      'Running side=CrashLoopBackOff init=Completed web=running',
+      'Running side=Error init=Completed web=running',
     );
     expect(node.condition('Initialized')?.status).toBe('True');
   });
@@ -243,10 +260,10 @@ describe('a failure of the runtime', () => {
   ] as const)('in %s is reported, and tried again after 10 to 15 seconds', (method, reason, warning) => {
     const node = new LoneKubelet();
     node.runtime.errors.set(method, 'rpc error: code = Unknown desc = broken');
-    expect([node.start().summary(), ...node.warnings()]).toEqual([`Pending web=${reason}`, warning]);
+    expect([node.start().summary(), ...new Set(node.warnings())]).toEqual([`Pending web=${reason}`, warning]);
     node.runtime.errors.clear();
     expect(node.run(14).summary()).toBe('Running web=running');
-    expect(gaps(node.calls(method))[0]).toBeGreaterThanOrEqual(10);
+    expect(gaps(node.calls(method)).at(-1)).toBeGreaterThanOrEqual(10);
   });
 
   it("to set up the network holds up only pods without the host's network", () => {

@@ -106,7 +106,7 @@ describe("a container's log", () => {
     expect(node.ask('GET /containerLogs/default/done/done?follow=true')).toEqual([ok('')]);
   });
 
-  it('of the previous instance is that of the last one that has exited', () => {
+  it('of the previous instance is that of the last state in the status', () => {
     const node = open().start();
     const both = () => [bodyOf(node, LOG), bodyOf(node, `${LOG}?previous=true`)];
     expect(both()[1]).toMatchObject({ message: 'previous terminated container "web" in pod "web" not found' });
@@ -114,11 +114,14 @@ describe("a container's log", () => {
     node.exit('web', 1).print('web', ['second']);
     expect(both()).toEqual(['second\n', 'first\n']);
     node.exit('web', 1);
+    expect(both()).toEqual(['second\n', 'first\n']);
+    node.runtime.errors.set('CreateContainer', 'broken');
+    node.run(16);
     expect(both()).toEqual(['second\n', 'second\n']);
   });
 
   it.each([
-    ['is waiting to start: trying and failing to pull image', { image: 'app:2' }, {}],
+    ["is waiting to start: image can't be pulled", { image: 'app:2' }, {}],
     ['is waiting to start: PodInitializing', {}, { initContainers: [containerOf('init')] }],
     ['is not available', {}, { nodeSelector: { no: 'such' } }],
   ])('is refused if the container %s', (why, container, spec) => {

@@ -128,8 +128,12 @@ describe('a static pod', () => {
           ?.logs.get(`/var/log/pods/default_web-node-1_${worker.uid}/main/${n}.log`)?.[0]?.at ?? 0,
     );
     expect(summary(node)[0]).toContain('main=CrashLoopBackOff');
+    const seen = starts.filter((at) => at > 0);
+    expect(seen.length).toBeGreaterThanOrEqual(2);
+    expect(worker.containers[0]!.attempt).toBeGreaterThanOrEqual(4);
+    expect(worker.containers[0]!.backOffMs).toBe(80_000);
+    node.run(150);
     expect(worker.status?.containerStatuses?.[0]).toMatchObject({
-      restartCount: expect.any(Number),
       state: {
         waiting: {
           reason: 'CrashLoopBackOff',
@@ -138,17 +142,13 @@ describe('a static pod', () => {
       },
       lastState: { terminated: { exitCode: 3, reason: 'Error' } },
     });
-    const seen = starts.filter((at) => at > 0);
-    expect(seen.length).toBeGreaterThanOrEqual(2);
-    expect(worker.containers[0]!.attempt).toBeGreaterThanOrEqual(4);
-    expect(worker.containers[0]!.backOffMs).toBe(80_000);
   });
 
   it('backs off when its image cannot be pulled', () => {
     const node = standalone(pod('  - {name: main, image: ngimx}'));
     node.run(2.2);
     expect(workers(node)[0]!.status?.containerStatuses?.[0]?.state?.waiting?.reason).toBe('ErrImagePull');
-    node.run(2.5);
+    node.run(16);
     expect(workers(node)[0]!.status?.containerStatuses?.[0]?.state?.waiting).toEqual({
       reason: 'ImagePullBackOff',
       message:

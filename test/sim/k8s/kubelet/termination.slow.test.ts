@@ -132,7 +132,7 @@ describe('a new image', () => {
 
   it('ends the back-off', () => {
     start('crash', shell('test -e /etc/alpine-release && sleep 999'), {}, 60);
-    expect(mainOf('crash')?.state?.waiting?.message).toContain('back-off 40s');
+    expect(mainOf('crash')).toMatchObject({ restartCount: 3, state: { terminated: { exitCode: 1 } } });
     cluster.ask('PATCH', pathOf('crash'), { spec: { containers: [{ name: 'main', image: 'alpine:3.20' }] } }, PATCH);
     cluster.run(5);
     expect(mainOf('crash')?.image).toContain('alpine');

@@ -194,8 +194,13 @@ function hasGivenUp(object: KubeObject): boolean {
   return isTrue(object, 'Failed') || text(object, 'status', 'phase') === 'Failed';
 }
 
+/** During its first back-offs, a container's status shows only its last exit. */
 function isBackingOff(pod: Pod): boolean {
-  return allStatuses(pod).some(({ state }) => /Err|Invalid|BackOff/.test(state?.waiting?.reason ?? ''));
+  return allStatuses(pod).some(
+    ({ state, lastState }) =>
+      /Err|Invalid|BackOff/.test(state?.waiting?.reason ?? '') ||
+      (!!state?.terminated?.exitCode && !!lastState?.terminated),
+  );
 }
 
 function isFailing(pod: Pod): boolean {
