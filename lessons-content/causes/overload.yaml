@@ -29,6 +29,7 @@ causes:
       k autoscale deployment <app> --min=3 --max=3 --cpu=80%
       k patch hpa <app> -p 'spec: {minReplicas: 2}'
     develops: { visitors: 300, over: 2m, settle: 80s }
+    shortCuts: { newGuard: refuse }
     look: k get hpa <app> -o yaml
     shows: "maxReplicas: 3\n"
     en: The autoscaler of `<app>` was allowed three pods, which had been plenty when it was written. The crowd needed six or more. It said so in its condition `ScalingLimited`, and nobody had an alert on that.
@@ -45,6 +46,7 @@ causes:
     breaks: |
       k patch deployment <app> -p 'spec: {replicas: 2, template: {spec: {containers: [{name: <app>, livenessProbe: {httpGet: {path: /healthz, port: <appPort>}, initialDelaySeconds: 10, periodSeconds: 5, timeoutSeconds: 1, failureThreshold: 2}}]}}}'
     develops: { visitors: 400, over: 90s, settle: 80s }
+    shortCuts: { newGuard: refuse }
     look: k describe deployment <app>
     shows: "timeout=1s period=5s successThreshold=1 failureThreshold=2"
     en: A crowd made the two pods of `<app>` slow, and their liveness probe, which waits in the same queue, gave up after one second. The kubelet killed a pod that was only busy, the other got all requests, and it was killed too.

@@ -19,6 +19,7 @@ import { rememberCure } from './judge/no-worse.ts';
 import type { IncidentPlan } from './plan.ts';
 import { proveSystem, type SystemProof } from './system-proof/prove-system.ts';
 import { taskOfDraft } from './task.ts';
+import { ticketSymptom } from './ticket.ts';
 import { symptomIn } from './visit.ts';
 
 export const MAX_DRAWS = 8;
@@ -108,10 +109,9 @@ export async function setUpDraft(
   const { world, changeLog } = await setUp(taskOfDraft(draft, files), files, (share) => onProgress?.(draft, share));
   if (judgeChanges(world, draft)) throw new InputError('a cause undoes a harmless change');
   const visited = world.fork();
-  const seen = await symptomIn(visited, draft);
-  if (seen === undefined) throw new InputError('nobody notices it');
+  const symptom = await ticketSymptom(visited, draft);
+  if (symptom === undefined) throw new InputError('nobody notices it');
   refuseCrashes(world, visited);
-  const { journey: _, ...symptom } = seen;
   return { world, incident: { ...draft, plan, symptom, changeLog } };
 }
 

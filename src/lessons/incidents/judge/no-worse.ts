@@ -1,8 +1,8 @@
 /** Asks the lessons' detector of short cuts whether a repair has left the cluster worse than the healthy system. */
 import type { Files } from '../../../platform/files.ts';
 import type { World } from '../../../sim/cluster/world.ts';
+import type { HarmKind } from '../../format/task/rulings.ts';
 import { harmsIn, stoppedWork, traitsOf } from '../../run/short-cuts/notice.ts';
-import { guardTraits } from '../../run/short-cuts/traits/access.ts';
 import { idOf, type Trait } from '../../run/short-cuts/traits/trait.ts';
 import { setUp } from '../../start/set-up.ts';
 import { letPass, runIn } from '../../start/unseen.ts';
@@ -14,10 +14,12 @@ import { startOf } from '../system-world.ts';
 import { PATIENCE_SECONDS } from './service.ts';
 
 interface Baseline {
-  /** The guards that the cluster has when the learner is called. */
+  /** The policies, probes and limits that the cluster has when the learner is called. */
   readonly guards: readonly Trait[];
   readonly cured: readonly Trait[];
 }
+
+const GUARDS: readonly HarmKind[] = ['noPolicies', 'noProbe', 'noLimits'];
 
 /** By the parts of a draft, which its incident shares. */
 const healthyTraits = new WeakMap<Draft['system'], readonly Trait[]>();
@@ -58,7 +60,8 @@ export async function judgeShortCuts(
 
 /** Spares `judgeShortCuts` from setting up the draft's cluster and running its cure again. */
 export function rememberCure({ changes }: Draft, start: World, cured: World): Baseline {
-  const baseline = { guards: guardTraits(start.kernel.state), cured: traitsOf(cured.kernel.state) };
+  const guards = traitsOf(start.kernel.state).filter(({ kind }) => GUARDS.includes(kind));
+  const baseline = { guards, cured: traitsOf(cured.kernel.state) };
   baselines.set(changes, baseline);
   return baseline;
 }

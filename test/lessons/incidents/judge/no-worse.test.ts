@@ -6,6 +6,7 @@ import { cause, draftIn, kiosk, kioskAfter } from '../kiosk.ts';
 
 const NO_PROBE = `kubectl patch deploy app --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/readinessProbe"}]'`;
 const ALL_RIGHTS = 'kubectl create clusterrolebinding all --clusterrole=cluster-admin --serviceaccount=kiosk:default';
+const LIVENESS = `kubectl patch deploy app -p 'spec: {template: {spec: {containers: [{name: app, livenessProbe: {tcpSocket: {port: 8080}}}]}}}'`;
 const QUOTA = 'kubectl create quota small --hard=pods=9';
 /** The mount shows only once the claim is bound. */
 const LATER_HARM = `kubectl patch deploy app -p 'spec: {template: {spec: {volumes: [{name: more, persistentVolumeClaim: {claimName: more}}], containers: [{name: app, volumeMounts: [{name: more, mountPath: /more}]}]}}}'
@@ -31,6 +32,12 @@ test.each<[string, string, Partial<Cause>, string | undefined]>([
   ],
   ['the loss of a guard that the cause brings', '', { breaks: QUOTA }, undefined],
   ['the loss of a guard that must stay', '', { breaks: QUOTA, shortCuts: { newGuard: 'refuse' } }, 'small'],
+  [
+    'the loss of a new probe that must stay',
+    '',
+    { breaks: LIVENESS, shortCuts: { newGuard: 'refuse' } },
+    'liveness probe',
+  ],
 ])('the objection to %s', async (_, script, fields, reason) => {
   expect(await objection(script, fields)).toEqual(reason && expect.stringContaining(reason));
 });
