@@ -136,6 +136,8 @@ export interface WrittenLesson extends Lesson {
   readonly needs: Vocabulary;
   readonly certs: readonly string[];
   readonly sources: readonly string[];
+  /** The errors and warnings that its cluster prints, for the search. */
+  readonly messages?: readonly string[];
   /** The short version, see short-version.ts. */
   readonly short?: { readonly minutes: number; readonly steps: readonly string[] } | undefined;
   readonly hints: readonly Hint[];

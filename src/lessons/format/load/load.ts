@@ -19,6 +19,7 @@ import { type LessonData, readLessonYaml } from '../schema/lesson-yaml.ts';
 import type { Start, TaskWorld } from '../task/task.ts';
 import { loadProject, withEmptyHome } from './load-project.ts';
 
+export const MESSAGES_FILE = 'messages.txt';
 const maxBytes = 256 * 1024;
 /** Maximum depth of lesson folders: `<root>/<track>/<lesson>` plus one or two levels. */
 const deepest = 3;
@@ -107,11 +108,14 @@ export function loadLesson(
   const { project: projectData, ...rest } = data;
   const read = (file: string) => readText(files, file, complaints);
   const project = projectData && loadProject({ files, folder, complaints, read, earlier }, projectData);
+  const hasMessages = files.stat(joinPath(folder, MESSAGES_FILE)) !== undefined;
+  const messages = hasMessages ? textOf(MESSAGES_FILE).split('\n').filter(Boolean) : [];
   if (complaints.length > before) return undefined;
   const own = { ...data.world, manifests, files: beside };
   const world = first === undefined ? own : joined(first, own);
   const minutes = data.minutes ?? minutesOf({ ...data, texts });
-  return { ...rest, minutes, ...(project ? { project, world: withEmptyHome(world) } : { world }), folder, texts };
+  const start = project ? { project, world: withEmptyHome(world) } : { world };
+  return { ...rest, minutes, ...start, folder, texts, messages };
 }
 
 function joined(first: TaskWorld, own: TaskWorld): TaskWorld {

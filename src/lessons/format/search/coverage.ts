@@ -11,7 +11,7 @@ export interface SearchVocabulary {
   readonly topics: Readonly<Record<string, readonly number[]>>;
   /** The ordinary words: many lessons use them. */
   readonly common: readonly string[];
-  /** The statuses, and the pairs of words, of the messages that lessons quote. */
+  /** The statuses, and the pairs of words, of the messages that lessons quote or print. */
   readonly messages: readonly string[];
 }
 
@@ -37,6 +37,8 @@ const filler =
 /** `shop-5d8f7c-xk2lp` */
 const generatedName = /(?<!\S)\S+-(?=[a-z]*\d)[a-z\d]{5}\S*/g;
 const compoundName = /\b(?:[A-Z][a-z]+){2,}\b/g;
+/** `Evicted` in `Evicted: The node was low on resource: memory.` */
+const leadingReason = /^[A-Z]\w+(?=:|$)/;
 /** People do not type these signs when they name a subject. */
 const pasted = /\S: \S|"[^" ]*" \S|\S=\S|\d\/\d/;
 
@@ -51,6 +53,7 @@ export function vocabularyOf(lessons: readonly LessonWords[]): SearchVocabulary 
     const quoted = [
       ...lesson.messages.flatMap((message) => pairsOf(wordsIn(message))),
       ...[...lesson.topics, ...lesson.messages].flatMap(statusesIn),
+      ...lesson.messages.flatMap((message) => wordsIn(leadingReason.exec(message)?.[0] ?? '')),
     ].map(stemOf);
     const frequent = [...countsIn(lesson.prose)].flatMap(([term, count]) =>
       count >= topicFrom && isCommon(term) ? term : [],

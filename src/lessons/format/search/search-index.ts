@@ -68,7 +68,7 @@ export function relevanceIn(load: () => SearchIndex): Relevance {
   });
 }
 
-function wordsOf({ concepts, id, skills, steps, teaches, texts, track }: WrittenLesson): LessonWords {
+function wordsOf({ concepts, id, messages = [], skills, steps, teaches, texts, track }: WrittenLesson): LessonWords {
   const both = [texts.en, texts.es];
   const prose = both
     .flatMap(({ hints, steps: { debrief: _debrief, ...taught }, success, summary }) => [
@@ -83,7 +83,7 @@ function wordsOf({ concepts, id, skills, steps, teaches, texts, track }: Written
   const output = steps.flatMap(({ ask }) => (ask ? [...ask.evidence, ...ask.shownBy] : []));
   return {
     topics: [id, track, ...names, ...concepts, ...skills, ...teaches.terms, ...teaches.commands],
-    messages: [...output, ...messagesIn(`${prose}\n${debrief}`)],
+    messages: [...output, ...messages, ...messagesIn(`${prose}\n${debrief}`)],
     prose,
     debrief,
   };
