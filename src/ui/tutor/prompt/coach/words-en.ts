@@ -130,7 +130,7 @@ export const coachEnglish = {
     Terminating: '`Terminating`: the pod was deleted, and is given time to stop.',
     Completed: '`Completed`: the program ended by itself, without an error.',
     Running: '`Running`, but READY is not full: a container is not ready for requests.',
-    justRestarted: '`Running` after a restart, but not ready. If it exits again: `CrashLoopBackOff`.',
+    justRestarted: '`Running` after a restart, but not ready. It may exit again in a moment.',
     NotReady: '`NotReady`: the node reports a problem, or has stopped reporting.',
     endpoints: 'Endpoints are the addresses of the pods behind a Service.',
     namespace: 'A namespace groups objects. Unless you name one, it is `default`.',

@@ -129,7 +129,7 @@ export const coachSpanish: typeof coachEnglish = {
     ContainerCreating: '`ContainerCreating`: el nodo prepara los volúmenes, la red y la imagen.',
     Terminating: '`Terminating`: el pod se borró y tiene un plazo para detenerse.',
     Completed: '`Completed`: el programa terminó por sí solo, sin errores.',
-    justRestarted: '`Running` tras un reinicio, y no listo. Si vuelve a fallar: `CrashLoopBackOff`.',
+    justRestarted: '`Running` tras un reinicio, y no listo. Puede volver a fallar enseguida.',
     Running: '`Running` con READY incompleto: un contenedor no está listo para atender.',
     NotReady: '`NotReady`: el nodo avisa de un problema, o dejó de dar señales.',
     endpoints: 'Los endpoints son las direcciones de los pods de un Service.',
