@@ -37,8 +37,8 @@ const filler =
 /** `shop-5d8f7c-xk2lp` */
 const generatedName = /(?<!\S)\S+-(?=[a-z]*\d)[a-z\d]{5}\S*/g;
 const compoundName = /\b(?:[A-Z][a-z]+){2,}\b/g;
-/** `Evicted` in `Evicted: The node was low on resource: memory.` */
-const leadingReason = /^[A-Z]\w+(?=:|$)/;
+/** `NodeStatusUnknown` in `NodeStatusUnknown: Kubelet stopped posting node status.` */
+const leadingReason = /^[A-Z][a-z]*[A-Z]\w+(?=:|$)/;
 /** People do not type these signs when they name a subject. */
 const pasted = /\S: \S|"[^" ]*" \S|\S=\S|\d\/\d/;
 
@@ -106,8 +106,9 @@ export function lessonsAbout(query: string, vocabulary: SearchVocabulary): Set<n
     ...(at === words.length - 1 ? topicsBegunBy(words[at] ?? '', vocabulary) : []),
   ]);
   const foreign = readings.filter((each) => !each.some((term) => isKnown(term, vocabulary) || /^\d/.test(term)));
-  // An error message has the user's own names, and words that no lesson quotes.
-  const isMessage = pasted.test(query) || [...terms, ...pairs].some((term) => messages.includes(term));
+  // An error message has the user's own names, and words that no lesson quotes. A single pair of its words may also be part of a question.
+  const isQuoted = (term: string) => messages.includes(term);
+  const isMessage = pasted.test(query) || terms.some(isQuoted) || pairs.filter(isQuoted).length > 1;
   if (foreign.length > words.length * (isMessage ? foreignShare.message : foreignShare.sentence)) return new Set();
   return new Set(readings.flat().flatMap((term) => (Object.hasOwn(topics, term) ? (topics[term] ?? []) : [])));
 }

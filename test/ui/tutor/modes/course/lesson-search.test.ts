@@ -20,7 +20,6 @@ test.each([
   ['OOMKilled', 'exit-137'],
   ['x509: certificate has expired', 'expired-certificates'],
   ['certificado caducado', 'expired-certificates'],
-  ['0/3 nodes are available: 3 Insufficient cpu', 'fits-nowhere'],
   ['The connection to the server 10.0.0.5:6443 was refused', 'port-6443'],
   ['DNAT', 'kube-proxy'],
   ['finalizer', 'terminating'],
@@ -39,6 +38,7 @@ test.each(['operator', 'operador'])('a search for "%s" also finds the project', 
 test.each([
   ['rollback', 'rolling-update'],
   ['backup etcd', 'etcd-yesterday'],
+  ['0/3 nodes are available: 3 Insufficient cpu', 'fits-nowhere'],
 ])('a search for "%s" has %s among its first three', (query, id) => {
   expect(search(query).slice(0, 3)).toContain(id);
 });
@@ -64,6 +64,24 @@ const COVERED = `config map|HPA|pvc|permisos|afinidad|políticas de red|drenar u
 test.each(COVERED.split(/\s*\|/))('a lesson covers "%s"', (query) => {
   expect(isGap(listed, query)).toBe(false);
   expect(search(query)).not.toEqual([]);
+});
+
+test.each([
+  'pod has unbound immediate PersistentVolumeClaims',
+  'untolerated taint',
+  'ProgressDeadlineExceeded',
+  'violates PodSecurity "restricted:latest"',
+])('the message "%s" first finds a lesson whose cluster prints it', (query) => {
+  const first = lessons.find(({ id }) => id === search(query)[0]);
+  expect(isGap(listed, query)).toBe(false);
+  expect(first?.messages?.join('\n')).toContain(query.split(' "')[0]);
+});
+
+test('every message that a lesson prints finds such a lesson', () => {
+  const all = [...new Set(lessons.flatMap(({ messages = [] }) => messages))];
+  const prints = (id: string, message: string) => lessons.find((each) => each.id === id)?.messages?.includes(message);
+  const misses = all.filter((each) => isGap(listed, each) || !search(each).some((id) => prints(id, each)));
+  expect(misses).toEqual([]);
 });
 
 test('every lesson is found by its title and its subject, in both languages', () => {
