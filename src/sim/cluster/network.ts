@@ -5,6 +5,7 @@ import type { Kernel } from '../kernel/kernel.ts';
 import type { Process } from '../kernel/state.ts';
 import { contains, parseCidr, parseIp } from '../lib/address.ts';
 import { masquerade } from '../linux/cni/masquerade.ts';
+import { containerConfigOf } from '../linux/container/container-process.ts';
 import { networkOf, simulateConnection } from '../linux/network/connection-routing.ts';
 import {
   addRoutes,
@@ -102,4 +103,9 @@ function foreignPodRoutes({ copy }: ClusterSpec): (readonly [node: string, Route
 function joinSubnets(network: HostNetwork, ip: string, subnets: ReadonlySet<string>): void {
   for (const to of subnets) if (to !== subnetOf(ip)) setRoute(network, { to, dev: UPLINK });
   setRoute(network, { to: DEFAULT_ROUTE, via: LAPTOP_IP, dev: UPLINK });
+}
+
+/** For `KernelHooks.hasMusl`. The programs of images with such a tag use the C library's resolver. */
+export function hasMusl({ config }: Process): boolean {
+  return containerConfigOf(config)?.tag?.includes('alpine') === true;
 }

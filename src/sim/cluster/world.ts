@@ -32,7 +32,7 @@ import {
 } from './input-log.ts';
 import { applyInput, type Input, type InputResult, type LoggedInput, type TypedCommand } from './inputs.ts';
 import { isAfter, type Keyframe, thinKeyframes } from './keyframes.ts';
-import { examineSocket, keepSocketOpen, routeConnection, wireNetwork } from './network.ts';
+import { examineSocket, hasMusl, keepSocketOpen, routeConnection, wireNetwork } from './network.ts';
 import { revisionOf } from './observe/etcd.ts';
 import { isWorthKeeping } from './observe/trace.ts';
 import { changeMachine, installFiles, powerOn, startKubeadm } from './power.ts';
@@ -320,6 +320,7 @@ function createWorldFrom(
     route: routeConnection,
     examine: examineSocket,
     keepOpen: keepSocketOpen,
+    hasMusl,
     isRecorded: ({ program }) => isUserOrApplication(program),
     handshake,
     published: registryIn(spec),

@@ -74,7 +74,7 @@ export interface Calls extends Ports, Pick<Stalls, 'networkChanged'> {
 export function createCalls(kernel: Kernel): Calls {
   const { state, recorder } = kernel;
   const { network } = state;
-  const { dial, resolve, secure } = createDialer(kernel);
+  const { dial, dialAnew, resolve, secure } = createDialer(kernel);
   const { lookUp, lookedUp } = createLookups(kernel, { newCall, open, connect, succeed, fail });
   const outside = createOutsideCalls(kernel, { fail, setDeadline: (call) => setDeadline(call, timeoutOf(call)) });
   const stalls = createStalls(kernel, {
@@ -205,10 +205,16 @@ export function createCalls(kernel: Kernel): Calls {
   function dialFor(call: Call, again?: Syn): Dialed {
     const record = recordOf(call);
     recorder.dialFor(record);
-    const { protocol, sourcePort, entersPod } = call.options;
+    const { protocol, sourcePort, entersPod, isNewConnection } = call.options;
     const flow = again ?? (sourcePort === undefined ? undefined : { address: call.address, sourcePort });
     dialsFor = call.options.standsFor ?? 1;
-    const dialed = dial(call.caller, flow?.address ?? call.address, protocol, flow, entersPod);
+    const dialed = (isNewConnection ? dialAnew : dial)(
+      call.caller,
+      flow?.address ?? call.address,
+      protocol,
+      flow,
+      entersPod,
+    );
     dialsFor = 1;
     recorder.dialFor(undefined);
     if (record !== undefined && dialed.error === undefined)
@@ -460,9 +466,9 @@ export function createCalls(kernel: Kernel): Calls {
       return call !== undefined && (call.caller === process || (call.server === process && !call.isAnswered));
     },
 
-    connect(from, address, { tag, timeoutMs: connectTimeoutMs = DEFAULT_TIMEOUT_MS, serverName }) {
+    connect(from, address, { tag, timeoutMs: connectTimeoutMs = DEFAULT_TIMEOUT_MS, serverName, ...more }) {
       const options = { tag, timeoutMs: 0, connectTimeoutMs, tls: { serverName }, stopsAfter: 'connect' } as const;
-      open(newCall(from, address, undefined, options, undefined));
+      open(newCall(from, address, undefined, { ...options, ...more }, undefined));
     },
 
     arrived({ event }) {

@@ -52,6 +52,8 @@ export interface RequestOptions extends Timeouts {
   readonly sourcePort?: number | undefined;
   /** The caller does not close the connection after the reply, and will send more from `sourcePort`. */
   readonly keepsOpen?: boolean | undefined;
+  /** It has a connection of its own, as a probe has. */
+  readonly isNewConnection?: boolean | undefined;
   /** If the address is a loopback address on which no process listens, the user's own machine may answer (`outside-calls.ts`). */
   readonly mayLeave?: boolean | undefined;
   /** The address is that of a pod on this host, and the connection is made inside the pod, to its loopback, as after `setns`. */
@@ -65,6 +67,8 @@ export interface RequestOptions extends Timeouts {
 export interface ListenOptions {
   /** Default: every address of this process. */
   readonly ip?: string | undefined;
+  /** The real socket is bound to 0.0.0.0, so connections over IPv6 are refused. Go's sockets accept them even then. */
+  readonly isIpv4Only?: boolean | undefined;
   /** Default tcp. One process has a port for both protocols. */
   readonly protocol?: 'tcp' | 'udp' | 'both' | undefined;
   readonly tls?: ServerTls | undefined;
@@ -246,6 +250,7 @@ export interface Io {
     options?: {
       readonly tag?: unknown;
       readonly timeoutMs?: number | undefined;
+      readonly isNewConnection?: boolean | undefined;
       /** The name in the TLS handshake, for servers with several certificates. */
       readonly serverName?: string | undefined;
     },

@@ -120,6 +120,8 @@ export interface KernelHooks {
   keepOpen?(kernel: Kernel, socket: Socket): void;
   /** Whether the ways of its own requests are recorded. Default: of no process. */
   isRecorded?(process: Process): boolean;
+  /** Whether it resolves names as musl does. Default: as glibc does. */
+  hasMusl?(process: Process): boolean;
   /** Checks a TLS handshake; an error text as the client would print it, or undefined. Wall clocks in epoch ms. */
   handshake?(
     client: ClientTls,

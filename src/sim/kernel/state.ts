@@ -229,6 +229,7 @@ export interface Listener {
   readonly tls: ServerTls | undefined;
   /** See `ListenOptions`. */
   readonly maySpeakFirst?: true | undefined;
+  readonly isIpv4Only?: true | undefined;
   /** Set for a TCP load balancer: connections are forwarded instead of served. */
   readonly forward: Forward | undefined;
 }

@@ -9,7 +9,7 @@ import {
   verify,
 } from '../../../src/sim/lib/certificates/certificate.ts';
 import { certificatePart } from '../../../src/sim/lib/certificates/certificate-text.ts';
-import { hasOpenssl, openssl, P256, realCertificates } from '../../support/real-certificates.ts';
+import { hasOpenssl, openssl, P256, realCertificates, realChain } from '../../support/real-certificates.ts';
 
 const NAMES = 'DNS:web.shop.svc,IP:10.0.0.1';
 const soon = () => Date.now() + 60_000;
@@ -60,6 +60,14 @@ describe.skipIf(!hasOpenssl)('certificates of the real openssl', () => {
   ])('does not trust a CA with %s', (extension, error) => {
     const { ca: roots, certificate } = realCertificates(NAMES, P256, '', `-addext ${extension}`);
     expect(verify(certificate, { roots, nowMs: soon() })).toContain(error);
+  });
+
+  it.each([
+    [0, false],
+    [1, true],
+  ])('trusts a CA below a root with the path length %i: %s', (pathLength, isTrusted) => {
+    const { root, middle, server } = realChain(pathLength);
+    expect(verify(server + middle, { roots: root, nowMs: soon() }) === undefined).toBe(isTrusted);
   });
 
   it("is valid on a cluster's fixed first day, but not before its start by the real clock", () => {

@@ -92,6 +92,7 @@ const cloudControllerManagerMachine = setup({
 export const cloudControllerManagerProgram: Program = {
   name: 'cloud-controller-manager',
   omitsTls: true,
+  needsTls: true,
   cpu: { idleMillis: 1, eventUs: 300 },
   machine: cloudControllerManagerMachine,
   init: ({ args, env }): CloudControllerManager => ({

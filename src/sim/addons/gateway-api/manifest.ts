@@ -38,22 +38,39 @@ const LABELS = '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*
 const dnsName = { ...text, maxLength: 253, pattern: `^${LABELS}$` };
 const hostname = { ...text, maxLength: 253, pattern: `^(\\*\\.)?${LABELS}$` };
 const port = { ...number, minimum: 1, maximum: 65_535 };
-const reference = { group: text, kind: text, name: text, namespace: text };
+const objectName = { ...text, minLength: 1, maxLength: 253 };
+const reference = {
+  group: { ...dnsName, pattern: `^$|^${LABELS}$` },
+  kind: { ...text, maxLength: 63, pattern: '^[a-zA-Z]([-a-zA-Z0-9]*[a-zA-Z0-9])?$' },
+  name: objectName,
+  namespace: { ...text, maxLength: 63, pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$' },
+};
+const headerName = { ...text, maxLength: 256, pattern: "^[A-Za-z0-9!#$%&'*+\\-.^_\\x60|~]+$" };
+const controllerName = { ...objectName, pattern: `^${LABELS}\\/[A-Za-z0-9\\/\\-._~%!$&'()*+,;=:]+$` };
+/** The fields, if the API's version v1.`minor` has them. @param first  the minor version that added them to the standard channel */
+const since = (first: number, minor: number, fields: object) => (minor < first ? {} : fields);
 const backend = object(
   {
     ...reference,
-    group: standard(text, ''),
-    kind: standard(text, 'Service'),
+    group: standard(reference.group, ''),
+    kind: standard(reference.kind, 'Service'),
     port,
     weight: standard({ ...number, minimum: 0 }, 1),
     filters: list(any),
   },
   ['name'],
 );
-const parent = object(
-  { ...reference, group: standard(text, GROUP), kind: standard(text, 'Gateway'), sectionName: text, port },
-  ['name'],
-);
+const parent = (minor: number) =>
+  object(
+    {
+      ...reference,
+      group: standard(reference.group, GROUP),
+      kind: standard(reference.kind, 'Gateway'),
+      sectionName: dnsName,
+      ...since(1, minor, { port }),
+    },
+    ['name'],
+  );
 const selector = object({ matchLabels: { type: 'object', additionalProperties: text }, matchExpressions: list(any) });
 
 const listener = object(
@@ -65,7 +82,9 @@ const listener = object(
     tls: object({
       mode: standard(choice('Terminate', 'Passthrough'), 'Terminate'),
       certificateRefs: list(
-        object({ ...reference, group: standard(text, ''), kind: standard(text, 'Secret') }, ['name']),
+        object({ ...reference, group: standard(reference.group, ''), kind: standard(reference.kind, 'Secret') }, [
+          'name',
+        ]),
       ),
       options: any,
     }),
@@ -74,7 +93,7 @@ const listener = object(
         namespaces: standard(object({ from: standard(choice('All', 'Selector', 'Same'), 'Same'), selector }), {
           from: 'Same',
         }),
-        kinds: list(object({ group: standard(text, GROUP), kind: text }, ['kind'])),
+        kinds: list(object({ group: standard(reference.group, GROUP), kind: reference.kind }, ['kind'])),
       }),
       { namespaces: { from: 'Same' } },
     ),
@@ -88,66 +107,71 @@ const pathChange = withRules(
   ]),
   PATH_CHANGE_RULES,
 );
-const named = list(object({ name: text, value: text }, ['name', 'value']));
+const named = list(object({ name: headerName, value: text }, ['name', 'value']));
 const headers = object({ set: named, add: named, remove: list(text) });
 const matches = list(
-  object({ name: text, value: text, type: standard(choice('Exact', 'RegularExpression'), 'Exact') }, ['name', 'value']),
+  object({ name: headerName, value: text, type: standard(choice('Exact', 'RegularExpression'), 'Exact') }, [
+    'name',
+    'value',
+  ]),
 );
-const filter = object(
-  {
-    type: choice(...Object.keys(FILTER_FIELDS)),
-    requestHeaderModifier: headers,
-    responseHeaderModifier: headers,
-    requestMirror: any,
-    cors: any,
-    requestRedirect: object({
-      scheme: choice('http', 'https'),
-      hostname: text,
-      path: pathChange,
-      port,
-      statusCode: standard({ type: 'integer', enum: [301, 302, 303, 307, 308] }, 302),
-    }),
-    urlRewrite: object({ hostname: text, path: pathChange }),
-    extensionRef: object({ group: text, kind: text, name: text }),
-  },
-  ['type'],
-);
+const filter = (minor: number) =>
+  object(
+    {
+      type: choice(...Object.keys(FILTER_FIELDS).filter((type) => type !== 'CORS' || minor >= 5)),
+      requestHeaderModifier: headers,
+      responseHeaderModifier: headers,
+      requestMirror: any,
+      cors: any,
+      requestRedirect: object({
+        scheme: choice('http', 'https'),
+        hostname: dnsName,
+        path: pathChange,
+        port,
+        statusCode: standard({ type: 'integer', enum: minor < 5 ? [301, 302] : [301, 302, 303, 307, 308] }, 302),
+      }),
+      urlRewrite: object({ hostname: dnsName, path: pathChange }),
+      extensionRef: object({ group: reference.group, kind: reference.kind, name: objectName }),
+    },
+    ['type'],
+  );
 const NAMES_PORT = "has(self.port) || self.kind != 'Service' || self.group != ''";
 const ANY_PATH = { type: 'PathPrefix', value: '/' };
-const rule = object({
-  name: text,
-  matches: standard(
-    {
-      maxItems: 64,
-      ...list(
-        object({
-          path: standard(
-            withRules(
-              object({
-                type: standard(choice('Exact', 'PathPrefix', 'RegularExpression'), 'PathPrefix'),
-                value: standard({ ...text, maxLength: 1_024 }, '/'),
-              }),
-              PATH_RULES,
+const rule = (minor: number) =>
+  object({
+    ...since(4, minor, { name: dnsName }),
+    matches: standard(
+      {
+        maxItems: 64,
+        ...list(
+          object({
+            path: standard(
+              withRules(
+                object({
+                  type: standard(choice('Exact', 'PathPrefix', 'RegularExpression'), 'PathPrefix'),
+                  value: standard({ ...text, maxLength: 1_024 }, '/'),
+                }),
+                PATH_RULES,
+              ),
+              ANY_PATH,
             ),
-            ANY_PATH,
-          ),
-          headers: matches,
-          queryParams: matches,
-          method: choice('GET', 'HEAD', 'POST', 'PUT', 'DELETE', 'CONNECT', 'OPTIONS', 'TRACE', 'PATCH'),
-        }),
-      ),
-    },
-    [{ path: ANY_PATH }],
-  ),
-  filters: withRules({ ...list(withRules(filter, FILTER_RULES)), maxItems: 16 }, FILTERS_RULES),
-  backendRefs: { ...list(withValidation(backend, NAMES_PORT, 'Must have port for Service reference')), maxItems: 16 },
-  timeouts: any,
-});
+            headers: matches,
+            queryParams: matches,
+            method: choice('GET', 'HEAD', 'POST', 'PUT', 'DELETE', 'CONNECT', 'OPTIONS', 'TRACE', 'PATCH'),
+          }),
+        ),
+      },
+      [{ path: ANY_PATH }],
+    ),
+    filters: withRules({ ...list(withRules(filter(minor), FILTER_RULES)), maxItems: 16 }, FILTERS_RULES),
+    backendRefs: { ...list(withValidation(backend, NAMES_PORT, 'Must have port for Service reference')), maxItems: 16 },
+    ...since(2, minor, { timeouts: any }),
+  });
 const REDIRECTS_OR_FORWARDS =
   '!has(self.backendRefs) || self.backendRefs.size() == 0 || !has(self.filters) || !self.filters.exists(f, has(f.requestRedirect))';
-const route = (rules: object) =>
+const route = (minor: number, rules: object) =>
   object({
-    parentRefs: list(parent),
+    parentRefs: list(parent(minor)),
     hostnames: list(hostname),
     rules: standard({ ...list(rules), maxItems: 16 }, [{ matches: [{ path: ANY_PATH }] }]),
   });
@@ -182,21 +206,27 @@ export function gatewayApiObjects(version: string): KubeObject[] {
       status: any,
       ...more,
     });
-  const minor = Number(version.split('.')[1]);
-  const idle = (kind: string, since: number) =>
-    minor < since ? [] : [make(kind, `${kind.toLowerCase()}s`, any, [AGE], { versions: ['v1'], isIdle: true })];
+  const minor = version.startsWith('v0.') ? 0 : Number(version.split('.')[1]);
+  const idle = (kind: string, first: number) =>
+    minor < first ? [] : [make(kind, `${kind.toLowerCase()}s`, any, [AGE], { versions: ['v1'], isIdle: true })];
   const tls = withValidation(any, 'false', 'not simulated: certificates of clients, and for backends');
   const addresses = list(object({ type: standard(text, 'IPAddress'), value: text }));
   return [
-    make('BackendTLSPolicy', 'backendtlspolicies', any, [AGE], {
-      versions: ['v1'],
-      shortName: 'btlspolicy',
-      isIdle: true,
-    }),
+    ...(minor < 4
+      ? []
+      : [
+          make('BackendTLSPolicy', 'backendtlspolicies', any, [AGE], {
+            versions: ['v1'],
+            shortName: 'btlspolicy',
+            isIdle: true,
+          }),
+        ]),
     make(
       'GatewayClass',
       'gatewayclasses',
-      object({ controllerName: fixed(text), description: text, parametersRef: any }, ['controllerName']),
+      object({ controllerName: fixed(controllerName), description: { ...text, maxLength: 64 }, parametersRef: any }, [
+        'controllerName',
+      ]),
       [column('Controller', '.spec.controllerName'), accepted('Accepted', 'Accepted'), AGE],
       { isNamespaced: false, shortName: 'gc', status: pending('Accepted') },
     ),
@@ -205,12 +235,11 @@ export function gatewayApiObjects(version: string): KubeObject[] {
       'gateways',
       object(
         {
-          gatewayClassName: text,
+          gatewayClassName: objectName,
           listeners: withRules({ ...list(withRules(listener, LISTENER_RULES)), maxItems: 64 }, LISTENERS_RULES),
           addresses,
-          infrastructure: any,
-          allowedListeners: any,
-          tls,
+          ...since(2, minor, { infrastructure: any }),
+          ...since(5, minor, { allowedListeners: any, tls }),
         },
         ['gatewayClassName', 'listeners'],
       ),
@@ -222,12 +251,13 @@ export function gatewayApiObjects(version: string): KubeObject[] {
       ],
       { shortName: 'gtw', status: pending('Accepted', 'Programmed') },
     ),
-    make('GRPCRoute', 'grpcroutes', any, [HOSTS, AGE], { versions: ['v1'], isIdle: true }),
+    ...(minor < 1 ? [] : [make('GRPCRoute', 'grpcroutes', any, [HOSTS, AGE], { versions: ['v1'], isIdle: true })]),
     make(
       'HTTPRoute',
       'httproutes',
       route(
-        withRules(rule, {
+        minor,
+        withRules(rule(minor), {
           'RequestRedirect filter must not be used together with backendRefs': REDIRECTS_OR_FORWARDS,
           ...replacesOnePrefix('RequestRedirect'),
           ...replacesOnePrefix('URLRewrite'),
@@ -241,8 +271,8 @@ export function gatewayApiObjects(version: string): KubeObject[] {
       'referencegrants',
       object(
         {
-          from: list(object({ group: text, kind: text, namespace: text })),
-          to: list(object({ group: text, kind: text, name: text })),
+          from: list(object({ group: reference.group, kind: reference.kind, namespace: reference.namespace })),
+          to: list(object({ group: reference.group, kind: reference.kind, name: objectName })),
         },
         ['from', 'to'],
       ),

@@ -74,7 +74,8 @@ function httpbinServer({ isGo }: Flavour): Server {
     init: () => ({}),
     start(run) {
       const port = portOf(run, isGo);
-      if (!(port > 0 && port < 65_536 && run.io.listen(port)))
+      const isIpv4Only = !isGo && !run.me.args.some((word) => word.includes('[::]'));
+      if (!(port > 0 && port < 65_536 && run.io.listen(port, { isIpv4Only })))
         end(run, 1, `[ERROR] Connection in use: ('0.0.0.0', ${port})`);
       else if (isGo)
         run.io.log(

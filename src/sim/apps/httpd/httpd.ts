@@ -195,7 +195,8 @@ function listen(run: ServerRun<Httpd>): boolean {
     }
     const own = state.directives.filter(({ name, args }) => name === 'listen' && portOf(args[0] ?? '') === port);
     const isLocal = own.every(({ args: [address = ''] }) => /^(127\.|localhost:|\[::1\])/.test(address));
-    if (io.listen(port, { tls, ip: isLocal ? '127.0.0.1' : undefined })) continue;
+    const isIpv4Only = own.every(({ args: [address = ''] }) => /^[\d.]+:/.test(address));
+    if (io.listen(port, { tls, isIpv4Only, ip: isLocal ? '127.0.0.1' : undefined })) continue;
     const taken = (address: string) =>
       `(98)Address already in use: AH00072: make_sock: could not bind to address ${address}:${port}\n`;
     end(run, 1, `${taken('[::]')}${taken('0.0.0.0')}${none}`);

@@ -277,11 +277,11 @@ function serve(run: MongodRun): void {
     host: io.hostname,
   });
   if (!isLocked(run)) log(run, 'W', 'CONTROL', 22_120, OPEN_WARNING);
-  const { needsTls, isReplica, isLocal } = settingsOf(run);
+  const { needsTls, isReplica, isLocal, isIpv4Only } = settingsOf(run);
   if (needsTls) io.log(NO_TLS);
   if (isReplica && replicaVariable(run) === undefined)
     io.log('not simulated: replica sets; this server has data of its own');
-  if (!io.listen(portOf(run), { ip: isLocal ? '127.0.0.1' : undefined })) {
+  if (!io.listen(portOf(run), { ip: isLocal ? '127.0.0.1' : undefined, isIpv4Only })) {
     log(run, 'E', 'CONTROL', 20_568, 'Error setting up listener', {
       error: { code: 9_001, codeName: 'SocketException', errmsg: 'Address already in use' },
     });

@@ -21,6 +21,7 @@ export function settingsOf(run: Run) {
       options.has('replSet') ||
       values.get('replSetName') !== undefined ||
       run.me.env['MONGODB_REPLICA_SET_MODE'] !== undefined,
+    isIpv4Only: !options.has('ipv6') && values.get('ipv6') !== 'true',
     isLocal:
       !options.has('bind_ip_all') && addresses.split(',').every((ip) => /^(127\.0\.0\.1|localhost|::1)$/.test(ip)),
   };

@@ -417,8 +417,10 @@ function serve(run: MysqlRun): void {
     io.exit(1);
     return;
   }
-  const isLocal = /^(127\.0\.0\.1|localhost)$/.test(state.facts.settings.get('bind_address') ?? '');
-  if (!io.listen(port(run), { maySpeakFirst: true, ip: isLocal ? '127.0.0.1' : undefined })) {
+  const address = state.facts.settings.get('bind_address') ?? '';
+  const isLocal = /^(127\.0\.0\.1|localhost)$/.test(address);
+  const isIpv4Only = /^[\d.]+$/.test(address);
+  if (!io.listen(port(run), { maySpeakFirst: true, isIpv4Only, ip: isLocal ? '127.0.0.1' : undefined })) {
     serverLog(run, `Can't start server: Bind on TCP/IP port: Address already in use`, 'MY-010262', 'ERROR');
     serverLog(run, `Do you already have another mysqld server running on port: ${port(run)} ?`, 'MY-010257', 'ERROR');
     serverLog(run, 'Aborting', 'MY-010119', 'ERROR');

@@ -2,7 +2,7 @@
 
 import { nginxPage } from '../../k8s/api/protocols/nginx-page.ts';
 import { hasTag, type ReplyEvent, type RequestEvent, type SignalEvent } from '../../kernel/events.ts';
-import type { Io, ProcessPart, ServerTls } from '../../kernel/io.ts';
+import type { Io, ListenOptions, ProcessPart, ServerTls } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import { writePipe } from '../../kernel/pipe.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
@@ -24,7 +24,7 @@ import { BITNAMI_HOME, type NginxMemory, runOf, WORKER } from './memory.ts';
 import { carryOut, onProxied, onResolved, type ProxiedRequest, type WaitingRequest } from './proxy.ts';
 import { createDirectories, pidPath, removePid, testPid, writePid } from './runtime-files.ts';
 import { answerNginx, newVisit } from './serve.ts';
-import { defaultServer, isLocal, serversOf, upstreamHosts } from './servers.ts';
+import { defaultServer, isLocal, listensOf, serversOf, upstreamHosts } from './servers.ts';
 import { filesOf, workerOf } from './worker.ts';
 
 /** A DNS query for a host of the configuration. */
@@ -207,7 +207,7 @@ function start(me: NginxMemory, io: Io): void {
       return;
     }
     const tls = tlsOf(me, io, port);
-    if (typeof tls === 'string' || !io.listen(port, { tls, ip: ipOf(me, port) })) {
+    if (typeof tls === 'string' || !io.listen(port, { tls, ...addressesOf(me, io, port) })) {
       const taken = `bind() to 0.0.0.0:${port} failed (98: Address already in use)`;
       emergency(me, io, typeof tls === 'string' ? tls : taken);
       return;
@@ -312,20 +312,31 @@ function reconfigure(me: NginxMemory, io: Io): void {
   io.endLimits();
   reportUnsimulated(io, result.directives);
   const before = portsOf(me);
+  const lackedIpv6 = before.filter((port) => addressesOf(me, io, port).isIpv4Only);
   me.servers = serversOf(result.directives);
   me.workers = workersOf(io, result.directives);
   const now = portsOf(me);
-  for (const port of before) if (!now.includes(port)) io.unlisten(port);
+  const gainsIpv6 = (port: number) => lackedIpv6.includes(port) && !addressesOf(me, io, port).isIpv4Only;
+  const kept = before.filter((port) => now.includes(port) && !gainsIpv6(port));
+  for (const port of before) if (!kept.includes(port)) io.unlisten(port);
   for (const port of now) {
     const tls = tlsOf(me, io, port);
-    if (!before.includes(port) && typeof tls !== 'string') io.listen(port, { tls, ip: ipOf(me, port) });
+    if (!kept.includes(port) && typeof tls !== 'string') io.listen(port, { tls, ...addressesOf(me, io, port) });
   }
   notice(me, io, 'reconfiguring');
   notice(me, io, 'start worker processes');
 }
 
-const ipOf = ({ servers }: NginxMemory, port: number) =>
-  servers.every((server) => !server.ports.includes(port) || isLocal(server, port)) ? '127.0.0.1' : undefined;
+/** IPv6 needs a `listen` of its own. The image's entrypoint adds one to the image's configuration, but not to the user's. */
+function addressesOf({ servers }: NginxMemory, io: Io, port: number): ListenOptions {
+  const here = servers.filter(({ ports }) => ports.includes(port));
+  const hasIpv6 = ({ args, place }: Directive) =>
+    args[0]?.startsWith('[') === true || io.readFile(place.replace(/:\d+$/, '')) === undefined;
+  return {
+    ip: here.every((server) => isLocal(server, port)) ? '127.0.0.1' : undefined,
+    isIpv4Only: !here.some((server) => listensOf(server, port).some(hasIpv6)),
+  };
+}
 
 /** The certificate of a port's default server and those for the names of the others, or an error message for invalid files. */
 function tlsOf(me: NginxMemory, io: Io, port: number): ServerTls | string | undefined {

@@ -249,7 +249,8 @@ function open(run: PostgresRun, isTemporary: boolean): boolean {
     'LOG',
     `starting PostgreSQL ${state.facts.version} (Debian ${state.facts.version}-1.pgdg13+1) on x86_64-pc-linux-gnu, compiled by gcc (Debian 14.2.0-19) 14.2.0, 64-bit`,
   );
-  if (!io.listen(portOf(run), isTemporary || isOnlyLocal(state) ? { ip: '127.0.0.1' } : {})) {
+  const isIpv4Only = /^[\d., ]+$/.test(state.facts.settings.get('listen_addresses') ?? '');
+  if (!io.listen(portOf(run), { ip: isTemporary || isOnlyLocal(state) ? '127.0.0.1' : undefined, isIpv4Only })) {
     serverLog(run, 'LOG', `could not bind IPv4 address "0.0.0.0": Address already in use`);
     serverLog(run, 'FATAL', 'could not create any TCP/IP sockets');
     io.exit(1);
@@ -263,7 +264,7 @@ function open(run: PostgresRun, isTemporary: boolean): boolean {
   if (!isTemporary) {
     const [four, six] = isOnlyLocal(state) ? ['127.0.0.1', '::1'] : ['0.0.0.0', '::'];
     serverLog(run, 'LOG', `listening on IPv4 address "${four}", port ${portOf(run)}`);
-    serverLog(run, 'LOG', `listening on IPv6 address "${six}", port ${portOf(run)}`);
+    if (!isIpv4Only) serverLog(run, 'LOG', `listening on IPv6 address "${six}", port ${portOf(run)}`);
   }
   serverLog(run, 'LOG', `listening on Unix socket "${socketOf(run)}"`);
   serverLog(run, 'LOG', 'database system is ready to accept connections');

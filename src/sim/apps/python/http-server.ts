@@ -49,7 +49,7 @@ function listen(me: HttpServer, io: Io, host: string, port: number): void {
     end(me, io, 64, `not simulated: python -m http.server --bind ${host}\n`);
   else if (!['0.0.0.0', '::', '127.0.0.1', io.ip].includes(ip))
     end(me, io, 1, 'OSError: [Errno 99] Cannot assign requested address\n');
-  else if (!io.listen(port, { ip: ip === '::' ? undefined : ip }))
+  else if (!io.listen(port, ip === '::' ? {} : { ip, isIpv4Only: true }))
     end(me, io, 1, 'OSError: [Errno 98] Address already in use\n');
   else print(me, io, `Serving HTTP on ${ip} port ${port} (http://${joinHostPort(ip, port)}/) ...\n`, false);
 }

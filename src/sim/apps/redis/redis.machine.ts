@@ -102,10 +102,10 @@ function start(me: ServerMemory, io: Io): void {
   }
   for (const name of lackingSettings(store)) io.log(`not simulated: the setting ${name} of redis`);
   const port = store.settings.get('port') ?? '';
-  const isLocal = (store.settings.get('bind') ?? '')
-    .split(' ')
-    .every((ip) => /^-?(127\.0\.0\.1|::1|localhost)$/.test(ip));
-  if (!io.listen(Number(port), isLocal ? { ip: '127.0.0.1' } : {})) {
+  const bind = store.settings.get('bind') ?? '';
+  const isIpv4Only = /^[\d. *]+$/.test(bind);
+  const isLocal = bind.split(' ').every((ip) => /^-?(127\.0\.0\.1|::1|localhost)$/.test(ip));
+  if (!io.listen(Number(port), { ip: isLocal ? '127.0.0.1' : undefined, isIpv4Only })) {
     log(io, 'M', `# Warning: Could not create server TCP listening socket *:${port}: bind: Address already in use`);
     log(io, 'M', '# Failed listening on port 6379 (tcp), aborting.');
     io.exit(1);

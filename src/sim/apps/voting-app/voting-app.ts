@@ -26,7 +26,7 @@ export const vote: Server<object, Voter> = {
   init: () => ({}),
   start(run) {
     if (run.me.args[0] !== 'app:app') endNotSimulated(run, `gunicorn ${run.me.args.join(' ')}`);
-    else if (!run.io.listen(80)) end(run, 1, "[ERROR] Connection in use: ('0.0.0.0', 80)");
+    else if (!run.io.listen(80, { isIpv4Only: true })) end(run, 1, "[ERROR] Connection in use: ('0.0.0.0', 80)");
     else {
       gunicornLog(run, 1, 'Starting gunicorn 23.0.0');
       gunicornLog(run, 1, 'Listening at: http://0.0.0.0:80 (1)');

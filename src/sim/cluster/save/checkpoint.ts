@@ -28,7 +28,7 @@ export interface Checkpoint {
   /** Requests that it has received and not answered. */
   readonly serving: readonly CallId[];
   /** By their keys in `KernelState.listeners`. */
-  readonly listeners: ReadonlyMap<string, Pick<Listener, 'only' | 'tls' | 'forward' | 'maySpeakFirst'>>;
+  readonly listeners: ReadonlyMap<string, Pick<Listener, 'only' | 'tls' | 'forward' | 'maySpeakFirst' | 'isIpv4Only'>>;
   /** Addresses for which it answers ARP requests. */
   readonly arp: readonly string[];
   /** Watched paths of the host. */

@@ -15,7 +15,7 @@ import { handshake } from '../../lib/certificates/certificate.ts';
 import { SECOND } from '../../lib/units.ts';
 import { UPLINK } from '../../linux/network/host.ts';
 import { EDITED_OBJECTS } from '../faults/edit-object.ts';
-import { examineSocket, keepSocketOpen, routeConnection } from '../network.ts';
+import { examineSocket, hasMusl, keepSocketOpen, routeConnection } from '../network.ts';
 import { changeMachine, startKubeadm } from '../power.ts';
 import { programs } from '../programs.ts';
 import { allHostsOf } from '../spec/hosts.ts';
@@ -65,6 +65,7 @@ export function openSavedState(spec: ClusterSpec, seed: number, saved: SavedStat
     route: routeConnection,
     examine: examineSocket,
     keepOpen: keepSocketOpen,
+    hasMusl,
     handshake,
     published: registryIn(spec),
     changeMachine: (on, host, change) => changeMachine(on, spec, host, change),

@@ -95,8 +95,9 @@ function checkpointOf(state: KernelState, process: Process, own: ProcessResource
       [...process.ports].flatMap((key) => {
         const listener = state.listeners.get(key);
         if (listener?.process !== process) return [];
-        const { only, tls, forward, maySpeakFirst } = listener;
-        return [[key, { only, tls, forward, ...(maySpeakFirst && { maySpeakFirst }) }] as const];
+        const { only, tls, forward, maySpeakFirst, isIpv4Only } = listener;
+        const marks = { ...(maySpeakFirst && { maySpeakFirst }), ...(isIpv4Only && { isIpv4Only }) };
+        return [[key, { only, tls, forward, ...marks }] as const];
       }),
     ),
     arp: [...state.network.arp].flatMap(([ip, speakers]) => (speakers.includes(process) ? [ip] : [])),

@@ -19,6 +19,8 @@ export interface ApiConfig {
   readonly token?: string | undefined;
   /** Read again for each request, because the kubelet rotates it. */
   readonly tokenFile?: string | undefined;
+  /** The file of `tls.ca`, if a kubeconfig names one. */
+  readonly caFile?: string;
   readonly userAgent: string;
 }
 
@@ -32,6 +34,8 @@ export interface ApiClient {
   readonly burst: number;
   tokens: number;
   filledAtUs: number;
+  /** The content of `caFile` when it was last read. */
+  authority?: { readonly ca: string | undefined; readonly readAtUs: number };
   /** Requests waiting for a token of the rate limiter. */
   readonly waiting: { readonly request: HttpRequest; readonly tag: unknown; readonly timeoutMs: number | undefined }[];
 }
@@ -135,7 +139,7 @@ export function loadKubeconfig(io: Pick<Io, 'readFile'>, path: string, userAgent
       errors.push(
         `unable to read ${title} ${file} for ${read.files?.[owner]} due to open ${file}: no such file or directory`,
       );
-    config = { ...config, tls: { ...config.tls, [part]: text } };
+    config = { ...config, tls: { ...config.tls, [part]: text }, ...(part === 'ca' && { caFile: file }) };
   }
   return errors.length === 0
     ? { ok: true, config }
@@ -228,7 +232,20 @@ function sendNow(client: ApiClient, io: Io, request: HttpRequest, tag: unknown, 
   const token = config.tokenFile === undefined ? config.token : io.readFile(config.tokenFile)?.trim();
   const { userAgent } = config;
   const body: HttpRequest = { ...request, userAgent, trimmed: true, ...(token === undefined ? {} : { token }) };
-  io.request(config.server, body, { tag, tls: config.tls, timeoutMs });
+  io.request(config.server, body, { tag, tls: currentTls(client, io), timeoutMs });
+}
+
+const CA_REFRESH_US = 300 * SECOND;
+
+/** A CA file is read again every five minutes; a missing or empty one changes nothing. @source client-go/transport/ca_rotation.go */
+function currentTls(client: ApiClient, io: Io): ClientTls {
+  const { tls, caFile } = client.config;
+  if (caFile === undefined) return tls;
+  client.authority ??= { ca: tls.ca, readAtUs: io.now };
+  if (io.now - client.authority.readAtUs >= CA_REFRESH_US)
+    client.authority = { ca: io.readFile(caFile) || client.authority.ca, readAtUs: io.now };
+  const { ca } = client.authority;
+  return ca === tls.ca ? tls : { ...tls, ca };
 }
 
 function refill(client: ApiClient, io: Io): void {

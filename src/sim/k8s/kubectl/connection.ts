@@ -2,6 +2,7 @@
 
 import type { Address, ClientTls } from '../../kernel/io.ts';
 import type { JsonObject } from '../../lib/is-record.ts';
+import { goClientError } from '../../lib/network/tls-errors.ts';
 import { readQuery, type HttpRequest as WireRequest, type HttpResponse as WireResponse } from '../api/http.ts';
 import { wantedUser } from '../api/protocols/wanted-user.ts';
 import type {
@@ -139,6 +140,7 @@ export function tlsOf(target: ConnectionTarget): ClientTls | undefined {
     key: target.clientKey,
     insecureSkipVerify: target.insecureSkipTlsVerify,
     serverName: target.tlsServerName,
+    isStrict: true,
   };
 }
 
@@ -193,7 +195,7 @@ function redirected(request: HttpRequest, answer: CallResult): HttpRequest | und
 
 export function responseOf(answer: CallResult, timeoutMs?: number): HttpResponse | ConnectionFailure {
   if (!answer.ok) {
-    if (answer.error !== 'context deadline exceeded') return { error: answer.error };
+    if (answer.error !== 'context deadline exceeded') return { error: goClientError(answer.error) };
     return {
       error:
         timeoutMs === undefined

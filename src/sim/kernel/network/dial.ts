@@ -1,5 +1,6 @@
 /** Opens connections: DNS names, routes and netfilter rules, listeners, load balancers, TLS; and the errors when one of them fails. */
 
+import { isIpv6 } from '../../lib/address.ts';
 import { echoReply } from '../../lib/network/icmp.ts';
 import { isAddress, isIpv4 } from '../../lib/network/resolver.ts';
 import { NO_TLS_SERVER } from '../../lib/network/tls-errors.ts';
@@ -7,6 +8,7 @@ import { MILLISECOND, SECOND } from '../../lib/units.ts';
 import { EXTERNAL, hostOf, wallMs } from '../hosts.ts';
 import type { Address, ClientTls, Protocol, ServerTls } from '../io.ts';
 import type { Kernel } from '../kernel.ts';
+import { meetLimit } from '../limits.ts';
 import type { Call, Flow, LargestMessages, Listener, Process, Socket, Syn } from '../state.ts';
 import { isCut, isNodePort, losesPing, streamDelay } from './network.ts';
 
@@ -52,6 +54,8 @@ export interface Dialer {
   resolve(from: Process, address: Address, protocol: Protocol): Resolution;
   /** Opens a connection to a listener, or through a load balancer to one of its backends. @param again  the attempt before, which was dropped */
   dial(from: Process, address: Address, protocol?: Protocol, again?: Syn, entersPod?: boolean): Dialed;
+  /** Like `dial`, but neither uses nor replaces the connection that the process keeps to this address. */
+  dialAnew: Dialer['dial'];
   /** Does the TLS handshake if the connection needs one; returns its error, or undefined. */
   secure(
     from: Process,
@@ -234,7 +238,8 @@ export function createDialer(kernel: Kernel): Dialer {
     const delay = streamDelay(network, state.random, from.host, target.host);
     if (protocol === 'icmp') return { error: echoReply(target.echo), afterUs: 2 * delay };
     const { listener } = target;
-    if (listener === undefined || (listener.only ?? protocol) !== protocol) {
+    const lacksFamily = listener?.isIpv4Only === true && (isIpv6(target.ip) || address.startsWith('[::1]'));
+    if (listener === undefined || (listener.only ?? protocol) !== protocol || lacksFamily) {
       const where = hostPort(target.ip, target.port);
       return { error: `dial tcp ${where}: connect: connection refused`, afterUs: 2 * delay };
     }
@@ -264,6 +269,15 @@ export function createDialer(kernel: Kernel): Dialer {
     return { error: 'EOF', afterUs: lostUs };
   }
 
+  const dialAnew: Dialer['dial'] = (from, address, ...more) => {
+    const kept = from.flows.get(address);
+    from.flows.delete(address);
+    const dialed = dial(from, address, ...more);
+    if (kept === undefined) from.flows.delete(address);
+    else from.flows.set(address, kept);
+    return dialed;
+  };
+
   /** Reuses an open connection without a new handshake, so an expired certificate is only noticed by the next new connection, as in reality. */
   function secure(
     from: Process,
@@ -272,8 +286,12 @@ export function createDialer(kernel: Kernel): Dialer {
     address: Address,
     clientTls: ClientTls | undefined,
   ): string | undefined {
-    if (serverTls === undefined && clientTls?.isStrict === true && !kernel.programs.get(server.program)?.omitsTls)
-      return NO_TLS_SERVER;
+    if (serverTls === undefined && clientTls?.isStrict === true) {
+      const { omitsTls, passesTls } = kernel.programs.get(server.program) ?? {};
+      if (!omitsTls) return NO_TLS_SERVER;
+      if (!passesTls && clientTls.insecureSkipVerify !== true && kernel.hooks.isRecorded?.(from) === true)
+        meetLimit(state, server, "not simulated: this server's TLS, so its client has checked no certificate");
+    }
     // A forwarded port passes the request on without its TLS.
     if (
       clientTls === undefined &&
@@ -311,7 +329,7 @@ export function createDialer(kernel: Kernel): Dialer {
     return error;
   }
 
-  return { resolve, dial, secure };
+  return { resolve, dial, dialAnew, secure };
 }
 
 /** Keeps a connection for the next request. Each datagram of an external client comes from a new port. */

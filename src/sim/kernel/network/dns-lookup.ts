@@ -67,9 +67,10 @@ export function createLookups(kernel: Kernel, { newCall, open, connect, succeed,
       }
       const resolver = resolverOf(caller);
       const server = resolver.nameserver;
+      const names = searchNames(name, resolver, kernel.hooks.hasMusl?.(caller));
       call.resolving = name;
       if (server === '') fail(call, `dial tcp: lookup ${name}: no such host`, MILLISECOND);
-      else query(caller, { call: call.id, name, server, names: searchNames(name, resolver), unanswered: 0 }, resolver);
+      else query(caller, { call: call.id, name, server, names, unanswered: 0 }, resolver);
     },
 
     lookedUp(caller, lookup, { body, error = '' }) {

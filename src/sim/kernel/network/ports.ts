@@ -46,6 +46,7 @@ export function createPorts(kernel: PortKernel): Ports {
           tls: options.tls,
           forward,
           ...(options.maySpeakFirst === true && { maySpeakFirst: true }),
+          ...(options.isIpv4Only === true && { isIpv4Only: true }),
         });
         process.ports.add(key);
       }

@@ -33,7 +33,9 @@ export function typeKeys(terminal: Terminal, keys: string): TerminalEffect[] {
       echo(key === '\x03' ? '^C' : '^\\');
       terminal.line = '';
       effects.push({ kind: 'signal', signal: key === '\x03' ? 'SIGINT' : 'SIGQUIT' });
-    } else if (terminal.mode === 'keys') {
+    } else if (key === '\x1a')
+      effects.push({ kind: 'echo', text: '^Z\nnot simulated: stopping a program with Ctrl-Z\n' });
+    else if (terminal.mode === 'keys') {
       echo(key);
       effects.push({ kind: 'input', text: key });
     } else typeInLine(terminal, key, effects, echo);

@@ -4,6 +4,7 @@ import type { ContainerUser, Expected } from '../../k8s/api/protocols/cri.ts';
 import { type NodeMemory, nodeMemory } from '../../k8s/api/protocols/node-memory.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Pipe } from '../../kernel/pipe.ts';
+import type { NamespaceKind } from '../../lib/linux/namespaces.ts';
 import type { ProcessConfig } from '../../lib/linux/process-config.ts';
 import { isWithin } from '../../lib/paths.ts';
 import type { Confinement } from './confinement.ts';
@@ -16,6 +17,8 @@ export interface ContainerProcessConfig extends ProcessConfig {
   readonly pidNamespace?: string;
   /** The image whose programs it finds, if it is not that of the container: after chroot. */
   readonly image?: string;
+  /** The node's namespaces into which `nsenter` has moved it. */
+  readonly entered?: readonly NamespaceKind[];
   /** Standard input stays open: more input may follow. */
   readonly keepsStdin: boolean;
   /** Input piped into `kubectl exec`. */

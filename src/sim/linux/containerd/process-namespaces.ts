@@ -51,12 +51,12 @@ export function processNamespaces(node: NodeProcesses, row: Pick<ProcessRow, 'pr
     const target = pids && node.containerd?.containers.get(pids.target);
     return target === undefined ? namespaceInode(mainOf(of).pid, 'pid') : pidNamespace(target);
   };
+  const { entered = [] } = containerConfigOf(info.config) ?? {};
   return {
     ...ofPod,
     ...ownNamespaces(container, mainOf(container)),
     pid: pidNamespace(container),
-    // `nsenter` may have moved it to the node's network.
-    ...(info.ip === all.find(({ pid }) => pid === 1)?.ip && { net: HOST_NAMESPACES.net }),
+    ...Object.fromEntries(entered.map((kind) => [kind, HOST_NAMESPACES[kind]])),
   };
 }
 

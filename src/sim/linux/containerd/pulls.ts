@@ -7,7 +7,7 @@ import { log } from './containerd-log.ts';
 import { containerdDisk, imageOf, storeImage } from './containerd-state.ts';
 import { failed, ok } from './cri-responses.ts';
 import { imageRegistry, type LookupResult } from './images.ts';
-import { connectionError, connectToRegistry, type RegistryReply } from './registry-connection.ts';
+import { connectIfBlocked, connectionError, connectToRegistry, type RegistryReply } from './registry-connection.ts';
 import { digestLimits } from './start-limits.ts';
 
 /** Time to get a token and the manifest from a public registry. */
@@ -27,8 +27,8 @@ export function pullImage(me: ContainerdMemory, io: Io, call: CallId, image: str
 export function registryAnswered(me: ContainerdMemory, io: Io, reply: RegistryReply): void {
   const server = imageRegistry(io).serverOf(reply.tag);
   const error = server && connectionError(server, reply);
-  if (error === undefined) download(me, io, reply.tag);
-  else failPull(me, io, reply.tag, error);
+  if (error !== undefined) failPull(me, io, reply.tag, error);
+  else if (server === undefined || !connectIfBlocked(io, reply.tag, server)) download(me, io, reply.tag);
 }
 
 function download(me: ContainerdMemory, io: Io, image: string): void {

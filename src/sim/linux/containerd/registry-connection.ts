@@ -1,6 +1,7 @@
 /**
  * The first step of a pull: containerd resolves the registry's name and connects to it, with the resolver and the network of its node.
- * Public registries have no address in the simulation. For them, an NXDOMAIN answer shows that DNS works, and the pull continues.
+ * Public registries have no address in the simulation. For them, an NXDOMAIN answer shows that DNS works.
+ * The pull then continues if the node lets a connection to the Internet out.
  * @source containerd core/remotes/docker/resolver.go Resolve
  */
 
@@ -8,9 +9,13 @@ import type { ConnectedEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import { contains, parseCidr, parseIp } from '../../lib/address.ts';
 import { hostsEntry, readResolver } from '../../lib/network/resolver.ts';
+import { networkOfProcess } from '../network/connection-routing.ts';
+import { letsOut } from '../network/looking.ts';
 import type { RegistryServer } from './images.ts';
 
 const DIAL_TIMEOUT_MS = 30_000;
+/** It stands for every public registry, and is from a range for documentation. */
+const PUBLIC_IP = '203.0.113.10';
 const LOCAL_RANGES = [
   '10.0.0.0/8',
   '100.64.0.0/10',
@@ -24,9 +29,17 @@ const LOCAL_RANGES = [
 export type RegistryReply = ConnectedEvent<string>;
 
 /** @returns false if the registry counts as reached already, so that no reply follows */
-export function connectToRegistry(io: Io, image: string, { host, port, isPublic }: RegistryServer): boolean {
-  if (isPublic && asksTheInternet(io, host)) return false;
+export function connectToRegistry(io: Io, image: string, server: RegistryServer): boolean {
+  const { host, port, isPublic } = server;
+  if (isPublic && asksTheInternet(io, host)) return connectIfBlocked(io, image, server);
   io.connect(`${host}:${port}`, { tag: image, timeoutMs: DIAL_TIMEOUT_MS });
+  return true;
+}
+
+/** Connects to a public registry only if its own node will stop the connection, so that the reply has the right error and delay. */
+export function connectIfBlocked(io: Io, image: string, { port }: RegistryServer): boolean {
+  if (letsOut(networkOfProcess(io), { ip: PUBLIC_IP, port }, io.now)) return false;
+  io.connect(`${PUBLIC_IP}:${port}`, { tag: image, timeoutMs: DIAL_TIMEOUT_MS });
   return true;
 }
 

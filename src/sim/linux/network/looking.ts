@@ -1,6 +1,7 @@
 /** Follows packets without sending them: no conntrack entry, count, port, random number or log line remains. */
 
 import { clonePlain } from '../../kernel/clone.ts';
+import type { Endpoint } from '../../kernel/network/round-trip.ts';
 import { nextFloat, type RandomStream } from '../../kernel/random.ts';
 import type { KernelState } from '../../kernel/state.ts';
 import { type Conntrack, connections } from '../netfilter/conntrack.ts';
@@ -8,6 +9,7 @@ import type { Netfilter } from '../netfilter/iptables.ts';
 import type { Table } from '../netfilter/nft/ruleset.ts';
 import { viewOf } from './connection-routing.ts';
 import { type HostNetwork, newHostNetwork } from './host.ts';
+import { route } from './network.ts';
 import type { NetView } from './packet-path.ts';
 
 /**
@@ -23,14 +25,7 @@ export function lookingView(state: KernelState, random: RandomStream = [...state
     // Asking for the network of a machine without power would create it.
     if (machine?.powered === false) return newHostNetwork(name, machine.ip);
     const host = real.host(name);
-    return (
-      host && {
-        ...host,
-        netfilter: withOwnRecords(host.netfilter),
-        ipv6Netfilter: withOwnRecords(host.ipv6Netfilter),
-        conntrack: withoutEntries(host.conntrack, state.now),
-      }
-    );
+    return host && lookingCopy(host, state.now);
   }
 
   return {
@@ -41,6 +36,24 @@ export function lookingView(state: KernelState, random: RandomStream = [...state
     },
     random: () => nextFloat(random),
     kernelLog: () => {},
+  };
+}
+
+/** Whether the routes and packet filters of a machine let a connection to another network out. */
+export function letsOut(machine: HostNetwork, destination: Endpoint, nowUs: number): boolean {
+  const copy = lookingCopy(machine, nowUs);
+  const alone: NetView = { host: () => copy, hostByIp: new Map(), nowUs, random: () => 0, pod: () => undefined };
+  const end = route(alone, { host: machine.name, destination });
+  // The view has no other machine, so a packet that gets out finds no gateway.
+  return end.outcome === 'noRoute' && end.loss.kind === 'noNeighbour';
+}
+
+function lookingCopy(host: HostNetwork, nowUs: number): HostNetwork {
+  return {
+    ...host,
+    netfilter: withOwnRecords(host.netfilter),
+    ipv6Netfilter: withOwnRecords(host.ipv6Netfilter),
+    conntrack: withoutEntries(host.conntrack, nowUs),
   };
 }
 

@@ -4,9 +4,10 @@ import type { ShellRun } from '../task.ts';
 
 const NEWEST = '1.37.0';
 
-/** Each version of busybox with the first release of Alpine 3 that has it, newest first. */
+/** Each version of busybox with the first release of Alpine 3 that has it, newest first. @source alpinelinux/aports main/busybox/APKBUILD */
 const OF_ALPINE: readonly (readonly [release: number, busybox: string])[] = [
-  [21, NEWEST], [18, '1.36.1'], [16, '1.35.0'], [15, '1.34.1'], [14, '1.33.1'], [13, '1.32.1'], [11, '1.31.1'], [10, '1.30.1'], [9, '1.29.3'], [0, '1.28.4'],
+  [21, NEWEST], [18, '1.36.1'], [16, '1.35.0'], [15, '1.34.1'], [14, '1.33.1'], [13, '1.32.1'], [11, '1.31.1'], [10, '1.30.1'], [9, '1.29.3'], [8, '1.28.4'],
+  [7, '1.27.2'], [6, '1.26.2'], [5, '1.25.1'], [0, '1.24.2'],
 ]; // biome-ignore format: a table
 
 /** These tags name the variants of radial/busyboxplus, which is from 2014. */

@@ -301,6 +301,20 @@ describe('the IPAddress of a Service', () => {
       'Warning ClusterIPNotAllocated Cluster IP [IPv4]: 10.96.0.77 is not allocated; repairing',
     ]);
   });
+
+  it('is replaced if it names another Service', () => {
+    const c = createCluster();
+    const all = '/apis/networking.k8s.io/v1/ipaddresses';
+    c.create(service({ clusterIP: '10.96.0.77' }));
+    c.ask('DELETE', `${all}/10.96.0.77`);
+    const metadata = { name: '10.96.0.77', labels: { 'ipaddress.kubernetes.io/managed-by': 'ipallocator.k8s.io' } };
+    const spec = { parentRef: { resource: 'services', namespace: 'default', name: 'gone' } };
+    expect(c.ask('POST', all, { apiVersion: 'networking.k8s.io/v1', kind: 'IPAddress', metadata, spec }).status).toBe(
+      201,
+    );
+    c.run(2 * 180 + 61);
+    expect(c.ask('GET', `${all}/10.96.0.77`).body).toMatchObject({ spec: { parentRef: { name: 'web' } } });
+  });
 });
 
 it.each([

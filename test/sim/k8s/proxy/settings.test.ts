@@ -37,6 +37,16 @@ it.each([
   expect(oneProxy(flags).log().includes('No kube-proxy mode specified')).toBe(warns);
 });
 
+it.each([
+  ['NodeCIDR', false],
+  ['ClusterCIDR', true],
+])('with --detect-local-mode=%s, kube-proxy outlives a change of its pod range: %s', (mode, outlives) => {
+  const withRange = (range: string) => ({ ...NODE, spec: { podCIDR: range, podCIDRs: [range] } });
+  const { world, put, log } = oneProxy(`--detect-local-mode=${mode}`, [withRange('10.244.1.0/24')]);
+  put(withRange('10.244.9.0/24'));
+  expect([world.running('node-1/kube-proxy'), log().includes('PodCIDRs changed')]).toEqual([outlives, !outlives]);
+});
+
 it.each<[string, (world: ProxyWorld) => void, string | undefined]>([
   ['is deleted', (world) => world.remove(NODE), '"Node is being deleted" node="node-1"'],
   [

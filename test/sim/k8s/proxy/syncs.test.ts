@@ -264,6 +264,16 @@ describe('the health check node port', () => {
     expect(get(31_000)).toMatch(/^503 [\s\S]*"serviceProxyHealthy": false/);
   });
 
+  it('counts the endpoints of a Service that has only IPv6', () => {
+    const { spec, ...rest } = balanced(31_000);
+    const ip = 'fd00:10:96::7';
+    const { get } = oneProxy('', [
+      { ...rest, spec: { ...spec, clusterIP: ip, clusterIPs: [ip], ipFamilies: ['IPv6'] } },
+      slice('web', [], { addressType: 'IPv6', endpoints: [{ addresses: ['fd00:10:244:1::2'], nodeName: 'node-1' }] }),
+    ]);
+    expect(get(31_000)).toMatch(/^200 [\s\S]*"localEndpoints": 1/);
+  });
+
   it('is open only on the addresses of node ports', () => {
     const { get } = oneProxy('--nodeport-addresses=primary', [balanced(31_000)]);
     expect([get(31_000, '/', NODE_IP).slice(0, 3), get(31_000)]).toEqual(['503', expect.stringContaining('refused')]);

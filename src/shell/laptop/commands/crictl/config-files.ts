@@ -157,6 +157,8 @@ export async function loadSandboxConfig(path: string, io: CommandIo): Promise<Sa
   const uid = metadata.uid || uuidOf(`${io.host} ${metadata.name} ${io.gateway.world.now}`);
   if (metadata.name === '' || metadata.namespace === '')
     throw new CrictlError(`name or namespace is not in metadata ${quoted({ ...metadata, uid })}`);
+  if ((pod.labels['io.kubernetes.pod.uid'] ?? uid) !== uid)
+    throw new CrictlError('a sandbox whose label io.kubernetes.pod.uid differs from its metadata.uid', 64);
   if (linux?.cgroup_parent === '')
     io.stderr('WARN[0000] cgroup_parent is not set. Use `runtime-config` to get the runtime cgroup driver\n');
   else if (linux !== undefined) io.stderr(ignoredNotices('crictl', ['linux.cgroup_parent']));

@@ -83,7 +83,7 @@ export function readEtcdTls({ io }: Server, options: ServerOptions): Credentials
     const error = checkKeyPair(certificate, key);
     if (error !== undefined) return error;
   }
-  return { ca: read(etcdCaFile), certificate, key };
+  return options.isEtcdPlain ? undefined : { ca: read(etcdCaFile), certificate, key, isStrict: true };
 }
 
 /** @param purpose  the real server's name for this bundle */

@@ -23,6 +23,8 @@ export interface ServerOptions {
   readonly securePort: number;
   /** `host:port`, in the order given. */
   readonly etcdServers: readonly string[];
+  /** The first of them has the scheme `http`, so etcd's client uses no TLS, whatever certificates it has. */
+  readonly isEtcdPlain?: boolean;
   readonly etcdCaFile: string;
   readonly etcdCertFile: string;
   readonly etcdKeyFile: string;
@@ -147,6 +149,7 @@ function optionsOf(flags: ParsedFlags, hostIp: string): ServerOptions {
     advertiseAddress: advertise === '' ? hostIp : advertise,
     bindAddress: flagText(flags, 'bind-address'),
     securePort: flagInt(flags, 'secure-port'),
+    isEtcdPlain: flagList(flags, 'etcd-servers')[0]?.startsWith('http://') === true,
     etcdServers: flagList(flags, 'etcd-servers').map((url) => url.replace(/^https?:\/\/|\/$/g, '')),
     etcdCaFile: flagText(flags, 'etcd-cafile'),
     etcdCertFile: flagText(flags, 'etcd-certfile'),

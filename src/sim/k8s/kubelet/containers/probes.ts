@@ -133,6 +133,7 @@ function requestPage(
   io.request(address, httpGetRequest(httpGet, address, 'probe'), {
     tag,
     timeoutMs,
+    isNewConnection: true,
     tls: httpGetTls(httpGet, container),
   });
 }
@@ -255,6 +256,7 @@ function runProbe(
     id: container.current?.id ?? '',
   };
   const timeoutMs = (probe.timeoutSeconds ?? 1) * 1_000;
+  const options = { tag, timeoutMs, isNewConnection: true };
   const ip = podAddress(me, pod);
   const { httpGet, tcpSocket, grpc } = probe;
   const port = containerPort(spec, httpGet?.port ?? tcpSocket?.port ?? grpc?.port ?? 1);
@@ -262,8 +264,8 @@ function runProbe(
     const state = container.probes.get(kind);
     if (state !== undefined) recordResult(me, io, pod, container, kind, probe, state, { errored: port });
   } else if (httpGet !== undefined) requestPage(io, container, `${httpGet.host || ip}:${port}`, httpGet, tag, probe);
-  else if (tcpSocket !== undefined) io.connect(`${tcpSocket.host || ip}:${port}`, { tag, timeoutMs });
-  else if (grpc !== undefined) io.request(`${ip}:${port}`, healthRequest(grpc.service ?? ''), { tag, timeoutMs });
+  else if (tcpSocket !== undefined) io.connect(`${tcpSocket.host || ip}:${port}`, options);
+  else if (grpc !== undefined) io.request(`${ip}:${port}`, healthRequest(grpc.service ?? ''), options);
   else {
     const request = { method: 'ExecSync', id: tag.id, command: staticCommand(spec, probe) } as const;
     const purpose = { uid: pod.uid, container: container.name, detail: `probe/${kind}` };

@@ -51,6 +51,7 @@ const nsenter = ownProcess('nsenter', (run, args) => {
   const options = readOptions(run, 'nsenter', args, NSENTER);
   if (typeof options === 'number') return options;
   let root = '/';
+  const entered = [...(run.me.config?.entered ?? [])];
   let changes: Pick<Launch, 'hostname' | 'hasHostNetwork'> = {};
   for (const [letter, kind] of Object.entries(NAMESPACES)) {
     if (!options.has(letter) && !options.has('a')) continue;
@@ -70,12 +71,13 @@ const nsenter = ownProcess('nsenter', (run, args) => {
     );
     if (owner === 'other' || (kind === 'pid' && !hasHostPids) || (kind === 'mnt' && nodeRoot === undefined))
       return notSimulated(run, `nsenter into ${file} from this pod`);
+    entered.push(kind);
     if (kind === 'mnt') root = nodeRoot ?? root;
     else if (kind === 'uts') changes = { ...changes, hostname: run.io.host };
     else if (kind === 'net') changes = { ...changes, hasHostNetwork: true };
   }
   const launch = enter(run, root, options.rest, 'nsenter');
-  return typeof launch === 'number' ? launch : { ...launch, ...changes };
+  return typeof launch === 'number' ? launch : { ...launch, ...changes, entered };
 });
 
 /**

@@ -2,6 +2,7 @@
 
 import type { ContainerUser } from '../../../k8s/api/protocols/cri.ts';
 import { drainPipe } from '../../../kernel/pipe.ts';
+import type { NamespaceKind } from '../../../lib/linux/namespaces.ts';
 import { environmentOf } from '../../../sh/expansion/variables.ts';
 import { isReplaced } from '../../../sh/interpreter/frames.ts';
 import { hasTerminal, read, write } from '../../../sh/streams.ts';
@@ -42,6 +43,7 @@ export interface Launch {
   /** Another host name, and the node's network. */
   readonly hostname?: string;
   readonly hasHostNetwork?: true;
+  readonly entered?: readonly NamespaceKind[];
 }
 
 /** @param launch  returns what to start, or an exit status */
@@ -102,7 +104,7 @@ function pipeFor({ me, io, task }: ContainerRun): string {
 function spawnProcess(run: ContainerRun, state: ProcessState, hasInput: boolean): string | undefined {
   const { me, io, task } = run;
   const { pipe, input, launch } = state;
-  const { program, args, root, image, user, hostname, hasHostNetwork } = launch;
+  const { program, args, root, image, user, hostname, hasHostNetwork, entered } = launch;
   const number = me.nextPid++;
   const started = io.spawn({
     name: `${io.self.slice(io.host.length + 1)}/${task.pid}-${number}`,
@@ -119,6 +121,7 @@ function spawnProcess(run: ContainerRun, state: ProcessState, hasInput: boolean)
       keepsStdin: hasTerminal(run),
       ...(image === undefined ? {} : { image }),
       ...(user && { user }),
+      ...(entered && { entered }),
       ...(hasInput ? { stdin: input } : {}),
       ...(launch.sharesInput === true && takeUnread(run)),
       ...(pipe === '' ? {} : { output: { name: pipe, reader: io.self } }),
