@@ -37,6 +37,13 @@ it('passes whole lines, Ctrl-D and Ctrl-C to programs', () => {
   ]);
 });
 
+it('says that Ctrl-Z is not simulated, and leaves the program running', () => {
+  expect(typeInContainer(['cat\r', '\x1a', 'a\r']).slice(1)).toEqual([
+    '^Z\r\nnot simulated: stopping a program with Ctrl-Z\r\n',
+    'a\r\na\r\n',
+  ]);
+});
+
 it('continues after an error that would end a script', () => {
   expect(typeInContainer(['shift 3\r', 'echo on\r']).at(-1)).toBe('echo on\r\non\r\n/ # ');
 });

@@ -18,7 +18,8 @@ const GROUP = 'gateway.networking.k8s.io';
 const text = { type: 'string' };
 const number = { type: 'integer', format: 'int32' };
 const any = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
-const list = (items: object) => ({ type: 'array', items });
+const list = (items: object, maxItems?: number) => ({ type: 'array', items, ...(maxItems && { maxItems }) });
+const filled = (schema: object) => ({ ...schema, minItems: 1 });
 const object = (properties: object, required: readonly string[] = []) => ({
   type: 'object',
   properties,
@@ -55,8 +56,8 @@ const backend = object(
     group: standard(reference.group, ''),
     kind: standard(reference.kind, 'Service'),
     port,
-    weight: standard({ ...number, minimum: 0 }, 1),
-    filters: list(any),
+    weight: standard({ ...number, minimum: 0, maximum: 1_000_000 }, 1),
+    filters: list(any, 16),
   },
   ['name'],
 );
@@ -107,14 +108,27 @@ const pathChange = withRules(
   ]),
   PATH_CHANGE_RULES,
 );
-const named = list(object({ name: headerName, value: text }, ['name', 'value']));
-const headers = object({ set: named, add: named, remove: list(text) });
+const headerValue = { ...text, minLength: 1, maxLength: 4_096 };
+const named = list(object({ name: headerName, value: headerValue }, ['name', 'value']), 16);
+const headers = object({ set: named, add: named, remove: list(text, 16) });
 const matches = list(
-  object({ name: headerName, value: text, type: standard(choice('Exact', 'RegularExpression'), 'Exact') }, [
+  object({ name: headerName, value: headerValue, type: standard(choice('Exact', 'RegularExpression'), 'Exact') }, [
     'name',
     'value',
   ]),
+  16,
 );
+const duration = { ...text, pattern: '^([0-9]{1,5}(h|m|s|ms)){1,4}$' };
+const METHODS = ['GET', 'HEAD', 'POST', 'PUT', 'DELETE', 'CONNECT', 'OPTIONS', 'TRACE', 'PATCH'];
+const ORIGIN = '(^\\*$)|(^(http(s)?):\\/\\/(((\\*\\.)?([a-zA-Z0-9\\-]+\\.)*[a-zA-Z0-9-]+|\\*)(:([0-9]{1,5}))?)$)';
+const cors = object({
+  allowOrigins: list({ ...objectName, pattern: ORIGIN }, 64),
+  allowCredentials: { type: 'boolean' },
+  allowMethods: list(choice(...METHODS, '*'), 9),
+  allowHeaders: list(headerName, 64),
+  exposeHeaders: list(headerName, 64),
+  maxAge: standard({ ...number, minimum: 1 }, 5),
+});
 const filter = (minor: number) =>
   object(
     {
@@ -122,7 +136,7 @@ const filter = (minor: number) =>
       requestHeaderModifier: headers,
       responseHeaderModifier: headers,
       requestMirror: any,
-      cors: any,
+      cors,
       requestRedirect: object({
         scheme: choice('http', 'https'),
         hostname: dnsName,
@@ -157,23 +171,23 @@ const rule = (minor: number) =>
             ),
             headers: matches,
             queryParams: matches,
-            method: choice('GET', 'HEAD', 'POST', 'PUT', 'DELETE', 'CONNECT', 'OPTIONS', 'TRACE', 'PATCH'),
+            method: choice(...METHODS),
           }),
         ),
       },
       [{ path: ANY_PATH }],
     ),
-    filters: withRules({ ...list(withRules(filter(minor), FILTER_RULES)), maxItems: 16 }, FILTERS_RULES),
-    backendRefs: { ...list(withValidation(backend, NAMES_PORT, 'Must have port for Service reference')), maxItems: 16 },
-    ...since(2, minor, { timeouts: any }),
+    filters: withRules(list(withRules(filter(minor), FILTER_RULES), 16), FILTERS_RULES),
+    backendRefs: list(withValidation(backend, NAMES_PORT, 'Must have port for Service reference'), 16),
+    ...since(2, minor, { timeouts: object({ request: duration, backendRequest: duration }) }),
   });
 const REDIRECTS_OR_FORWARDS =
   '!has(self.backendRefs) || self.backendRefs.size() == 0 || !has(self.filters) || !self.filters.exists(f, has(f.requestRedirect))';
 const route = (minor: number, rules: object) =>
   object({
-    parentRefs: list(parent(minor)),
-    hostnames: list(hostname),
-    rules: standard({ ...list(rules), maxItems: 16 }, [{ matches: [{ path: ANY_PATH }] }]),
+    parentRefs: list(parent(minor), 32),
+    hostnames: list(hostname, 16),
+    rules: standard(list(rules, 16), [{ matches: [{ path: ANY_PATH }] }]),
   });
 
 /** What an object says before any controller has looked at it. */
@@ -210,7 +224,7 @@ export function gatewayApiObjects(version: string): KubeObject[] {
   const idle = (kind: string, first: number) =>
     minor < first ? [] : [make(kind, `${kind.toLowerCase()}s`, any, [AGE], { versions: ['v1'], isIdle: true })];
   const tls = withValidation(any, 'false', 'not simulated: certificates of clients, and for backends');
-  const addresses = list(object({ type: standard(text, 'IPAddress'), value: text }));
+  const addresses = list(object({ type: standard(text, 'IPAddress'), value: text }), 16);
   return [
     ...(minor < 4
       ? []
@@ -236,7 +250,7 @@ export function gatewayApiObjects(version: string): KubeObject[] {
       object(
         {
           gatewayClassName: objectName,
-          listeners: withRules({ ...list(withRules(listener, LISTENER_RULES)), maxItems: 64 }, LISTENERS_RULES),
+          listeners: withRules(filled(list(withRules(listener, LISTENER_RULES), 64)), LISTENERS_RULES),
           addresses,
           ...since(2, minor, { infrastructure: any }),
           ...since(5, minor, { allowedListeners: any, tls }),
@@ -271,8 +285,19 @@ export function gatewayApiObjects(version: string): KubeObject[] {
       'referencegrants',
       object(
         {
-          from: list(object({ group: reference.group, kind: reference.kind, namespace: reference.namespace })),
-          to: list(object({ group: reference.group, kind: reference.kind, name: objectName })),
+          from: filled(
+            list(
+              object({ group: reference.group, kind: reference.kind, namespace: reference.namespace }, [
+                'group',
+                'kind',
+                'namespace',
+              ]),
+              16,
+            ),
+          ),
+          to: filled(
+            list(object({ group: reference.group, kind: reference.kind, name: objectName }, ['group', 'kind']), 16),
+          ),
         },
         ['from', 'to'],
       ),

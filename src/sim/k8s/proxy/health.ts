@@ -9,7 +9,7 @@ import { MILLISECOND } from '../../lib/units.ts';
 import { absentPage } from '../client/absent-pages.ts';
 import { klog } from '../client/klog.ts';
 import { endpointsByPort } from './endpoints.ts';
-import { type KubeProxy, nodeOf } from './memory.ts';
+import { type KubeProxy, nodeOf, ruleSets } from './memory.ts';
 import { proxyMetrics } from './metrics.ts';
 import { nodePortAddresses } from './node-config.ts';
 import { servicePorts } from './service-port.ts';
@@ -101,7 +101,7 @@ function ownHealth(me: KubeProxy, io: Io, path: string): AppResponse {
 
 function serviceHealth(me: KubeProxy, io: Io, name: string): AppResponse {
   const [namespace = '', service = ''] = name.split('/');
-  const slices = [...(me.rules?.slices.get(name)?.values() ?? [])];
+  const slices = ruleSets(me).flatMap((rules) => [...(rules.slices.get(name)?.values() ?? [])]);
   const family = me.rules?.services.get(name)?.spec.ipFamilies?.[0] === 'IPv6' ? 'IPv6' : 'IPv4';
   const local = new Set<string>();
   for (const endpoints of endpointsByPort(name, slices, family).values())

@@ -1,6 +1,11 @@
 /** Clients whose credentials are missing. The expected texts are from the source of client-go. */
 import { expect, test } from 'vitest';
-import { inClusterConfig, loadKubeconfig } from '../../../../src/sim/k8s/client/api-client.ts';
+import {
+  apiRequest,
+  createApiClient,
+  inClusterConfig,
+  loadKubeconfig,
+} from '../../../../src/sim/k8s/client/api-client.ts';
 import { apiObject, runTask, type Tasks, taskAnswered } from '../../../../src/sim/k8s/client/steps.ts';
 import type { Io } from '../../../../src/sim/kernel/io.ts';
 import type { KernelEvent } from '../../../../src/sim/kernel/queue.ts';
@@ -30,6 +35,25 @@ users: [{name: u, user: {client-certificate: /crt, client-key: /key}}]`;
     ok: false,
     error: `invalid configuration: [${errors.join(', ')}]`,
   });
+});
+
+test('the CA file of a kubeconfig is read again after five minutes', () => {
+  const kubeconfig = `current-context: x
+contexts: [{name: x, context: {cluster: c}}]
+clusters: [{name: c, cluster: {server: 'https://cp-1', certificate-authority: /ca}}]`;
+  const read = loadKubeconfig({ readFile: (path) => (path === '/ca' ? 'old' : kubeconfig) }, '/config', 'test');
+  if (!read.ok) throw new Error(read.error);
+  const client = createApiClient(read.config);
+  const trusted: unknown[] = [];
+  for (const seconds of [0, 299, 300]) {
+    const io: Pick<Io, 'now' | 'readFile' | 'request'> = {
+      now: seconds * 1e6,
+      readFile: () => 'new',
+      request: (_address, _body, options) => trusted.push(options?.tls?.ca),
+    };
+    apiRequest(client, io as Io, { method: 'GET', path: '/api' }, undefined);
+  }
+  expect(trusted).toEqual(['old', 'old', 'new']);
 });
 
 test('a task fails if it needs the API server and its program has no client', () => {

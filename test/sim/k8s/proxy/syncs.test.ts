@@ -2,6 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { netfilterOf } from '../../../../src/sim/k8s/proxy/memory.ts';
 import { connections } from '../../../../src/sim/linux/netfilter/conntrack.ts';
+import { networkOf } from '../../../../src/sim/linux/network/connection-routing.ts';
+import { enableIpv6 } from '../../../../src/sim/linux/network/host.ts';
 import { NODE_IP, oneProxy } from './one-proxy.ts';
 import { node, type ProxyWorld, service, slice } from './proxy-world.ts';
 
@@ -267,10 +269,14 @@ describe('the health check node port', () => {
   it('counts the endpoints of a Service that has only IPv6', () => {
     const { spec, ...rest } = balanced(31_000);
     const ip = 'fd00:10:96::7';
-    const { get } = oneProxy('', [
-      { ...rest, spec: { ...spec, clusterIP: ip, clusterIPs: [ip], ipFamilies: ['IPv6'] } },
-      slice('web', [], { addressType: 'IPv6', endpoints: [{ addresses: ['fd00:10:244:1::2'], nodeName: 'node-1' }] }),
-    ]);
+    const { get } = oneProxy(
+      '',
+      [
+        { ...rest, spec: { ...spec, clusterIP: ip, clusterIPs: [ip], ipFamilies: ['IPv6'] } },
+        slice('web', [], { addressType: 'IPv6', endpoints: [{ addresses: ['fd00:10:244:1::2'], nodeName: 'node-1' }] }),
+      ],
+      (world) => enableIpv6(networkOf(world.kernel.state, 'node-1'), 'fd00::21', '', true),
+    );
     expect(get(31_000)).toMatch(/^200 [\s\S]*"localEndpoints": 1/);
   });
 

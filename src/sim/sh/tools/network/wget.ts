@@ -1,6 +1,7 @@
 /** busybox's `wget`. */
 
 import { TCP_CONNECT_TIMEOUT_MS } from '../../../kernel/network/network.ts';
+import { joinHostPort } from '../../../lib/address.ts';
 import { statusText } from '../../../lib/network/http.ts';
 import { stat } from '../../files.ts';
 import { write, writeText } from '../../streams.ts';
@@ -54,6 +55,8 @@ export const busyboxWget: Tool<Download> = {
     const ca = options.has('k') ? undefined : rootsOf(run, options.get('C'));
     return beginFetch(run, 'wget', url, {
       wget,
+      // Alpine's busybox tries only the first address, and musl puts that of IPv6 first.
+      ...(wget === 'alpine' && url.host === 'localhost' && { ip: '::1' }),
       tls: { ca, insecureSkipVerify: ca === undefined || wget === 'busybox' },
       quiet: options.has('q'),
       output,
@@ -85,7 +88,7 @@ export const busyboxWget: Tool<Download> = {
 function connecting({ wget, secure, tls, quiet, written, ip, port }: Download): string {
   const isUnchecked = wget === 'busybox' && secure && tls.ca !== undefined;
   const note = isUnchecked ? 'wget: note: TLS certificate validation not implemented\n' : '';
-  return `${quiet ? '' : `Connecting to ${written} (${ip}:${port})\n`}${note}`;
+  return `${quiet ? '' : `Connecting to ${written} (${joinHostPort(ip, port)})\n`}${note}`;
 }
 
 function problemOf(download: Download, { kind, text, error }: FetchFailure): string {
