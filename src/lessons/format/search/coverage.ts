@@ -38,7 +38,7 @@ const filler =
 const generatedName = /(?<!\S)\S+-(?=[a-z]*\d)[a-z\d]{5}\S*/g;
 const compoundName = /\b(?:[A-Z][a-z]+){2,}\b/g;
 /** `NodeStatusUnknown` in `NodeStatusUnknown: Kubelet stopped posting node status.` */
-const leadingReason = /^[A-Z][a-z]*[A-Z]\w+(?=:|$)/;
+const leadingReason = /^[A-Z][a-z]*[A-Z][A-Za-z]+(?=:|$)/;
 /** People do not type these signs when they name a subject. */
 const pasted = /\S: \S|"[^" ]*" \S|\S=\S|\d\/\d/;
 
