@@ -16,6 +16,7 @@ const OTHER_NUMBERS = {
   'sim/apps/catalogue/images/metrics.ts': 'tags of other programs',
   'sim/apps/catalogue/images/kubernetes-tests.ts': 'tags of busybox',
   'sim/k8s/api/pods/pod-security-checks.ts': 'history: the policy version that changed a check',
+  'sim/sh/tools/busybox-version.ts': 'the versions of busybox',
   'sim/sh/tools/options.ts': 'the versions of tar and busybox',
 };
 
