@@ -114,6 +114,8 @@ export interface Mount {
   readonly source?: string | undefined;
   readonly files?: Readonly<Record<string, string>> | undefined;
   readonly readOnly?: boolean | undefined;
+  /** The host's mount points that a private mount shows: those that existed when it was made. Absent: all. */
+  readonly shows?: readonly string[];
   /** Stands for a symbolic link of the image, so /proc/mounts leaves it out. */
   readonly isLink?: true;
   /** On the root: /proc/mounts shows /proc without its masks, or also a writable /sys. */

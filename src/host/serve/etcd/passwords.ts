@@ -16,9 +16,9 @@ export function rememberPassword(live: LiveWorld, { name, password }: Fields): v
   if (typeof password === 'string') known.set(live, (known.get(live) ?? new Map()).set(name, password));
 }
 
-/** A user whose password no real client has sent gets a hash that no password matches. */
-export function realHashOf(live: LiveWorld, name: string, user: EtcdUser): string {
+/** @returns undefined if no real client has sent the user's password */
+export function realHashOf(live: LiveWorld, name: string, user: EtcdUser): string | undefined {
+  if (user.noPassword) return user.password;
   const password = known.get(live)?.get(name);
-  if (user.noPassword || password === undefined || !isPasswordOf(user, password)) return user.password;
-  return hashSync(password, COST);
+  return password !== undefined && isPasswordOf(user, password) ? hashSync(password, COST) : undefined;
 }

@@ -9,6 +9,7 @@ import { createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
+import { parentOf, resolvePath } from '../../lib/paths.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
 import { type ContextArgs, clientEvent, type HttpEvent } from '../shared/program.ts';
 import { evaluationWithWarnings, OLD_SAMPLES } from './absent-metrics.ts';
@@ -57,6 +58,9 @@ const prometheusMachine = plainServer<Prometheus, PrometheusEvent>({
     '*': work,
   },
 });
+
+/** That of the image. */
+const WORKING_DIRECTORY = '/prometheus';
 
 interface Container {
   readonly user?: { readonly uid: number; readonly gid: number; readonly groups?: readonly number[] };
@@ -120,7 +124,8 @@ function start({ context: { me, io } }: Args): void {
   }
   slog(io, 'INFO', 'main.go:725', 'Starting Prometheus Server', { mode: 'server', version: '(version=3.14.0)' });
   const file = `${options.dataDirectory.replace(/\/$/, '')}/queries.active`;
-  if (!canStore(me, io, options.dataDirectory)) {
+  const directory = resolvePath(WORKING_DIRECTORY, options.dataDirectory);
+  if (!canStore(me, io, directory)) {
     const err = `open ${file}: permission denied`;
     slog(io, 'ERROR', 'query_logger.go:113', 'Error opening query log file', {
       component: 'activeQueryTracker',
@@ -131,8 +136,8 @@ function start({ context: { me, io } }: Args): void {
     io.exit(2);
     return;
   }
-  if (io.readFile(file) !== undefined) me.hasLostSamples = true;
-  else io.writeFile(file, '');
+  if (io.readFile(`${directory}/queries.active`) !== undefined) me.hasLostSamples = true;
+  else io.writeFile(`${directory}/queries.active`, '');
   io.listen(options.port, options.isLocal ? { ip: '127.0.0.1' } : undefined);
   slog(io, 'INFO', 'web.go:661', 'Start listening for connections', {
     component: 'web',
@@ -144,7 +149,8 @@ function start({ context: { me, io } }: Args): void {
 
 /** Whether its user may write into the data directory, for example on a volume that belongs to root. */
 function canStore({ uid, groups }: Prometheus, io: Io, directory: string): boolean {
-  const path = directory.replace(/(.)\/$/, '$1');
+  // Prometheus creates its default directory, data/.
+  const path = io.isDirectory(directory) || parentOf(directory) !== WORKING_DIRECTORY ? directory : WORKING_DIRECTORY;
   if (uid === 0 || io.sourceOf(path).startsWith('/var/lib/containerd/')) return true;
   const { mode = 0o755, uid: owner = 0, gid = 0 } = io.readNode(path) ?? {};
   const bits = owner === uid ? mode >> 6 : groups.includes(gid) ? mode >> 3 : mode;

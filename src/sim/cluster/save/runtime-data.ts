@@ -4,6 +4,7 @@ import type { SandboxConfig } from '../../k8s/api/protocols/cri.ts';
 import { NETNS_DISK, type NetworkNamespaces, type PodInterface } from '../../k8s/client/pod-interfaces.ts';
 import { podDirectory } from '../../k8s/kubelet/volumes/volumes.ts';
 import { entriesOf, putFile } from '../../kernel/files/disk-files.ts';
+import { mountsOf } from '../../kernel/files/mounts.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Host } from '../../kernel/state.ts';
 import { hostDevice } from '../../linux/cni/bridge.ts';
@@ -167,7 +168,13 @@ export function startContainers(
         readFile: (path) => host.files.get(path)?.content,
         readNode: (path) => host.nodes.get(path),
       };
-      const spec = taskSpec(files, disk, container, sandbox, imageRegistry(kernel.io));
+      const spec = taskSpec(
+        { ...files, mounts: () => mountsOf(host) },
+        disk,
+        container,
+        sandbox,
+        imageRegistry(kernel.io),
+      );
       if (typeof spec !== 'string') {
         container.memoryBytes = spec.memoryBytes;
         // Up to 1.2.0, /run and /var/run were two directories. A link between them must not hide the files of one.

@@ -4,7 +4,7 @@
  */
 import { withFields } from '../../lib/map-same.ts';
 import type { Schema } from './custom/structural-schema.ts';
-import { semanticEqual } from './equal.ts';
+import { decodedEqual } from './equal.ts';
 import { type FieldError, invalid } from './field-error.ts';
 import { validateKubeFinalizers, validateMetadata, validateMetadataUpdate } from './metadata.ts';
 import { nameIsDnsSubdomain, nameIsPathSegment } from './names.ts';
@@ -331,7 +331,7 @@ export function withOldMetadata<T extends KubeObject>(object: T, old: T): T {
 
 /** The usual `raisesGeneration`. */
 export function specChanged(object: KubeObject, old: KubeObject): boolean {
-  return object['spec'] !== old['spec'] && !semanticEqual(object['spec'], old['spec']);
+  return object['spec'] !== old['spec'] && !decodedEqual(object['spec'], old['spec']);
 }
 
 /** The object with one field changed; undefined removes the field. */

@@ -4,7 +4,7 @@
  */
 
 import { goQuote } from '../../lib/go-quote.ts';
-import { semanticEqual } from './equal.ts';
+import { decodedEqual } from './equal.ts';
 import { type FieldError, forbiddenField, invalid, required, tooLong } from './field-error.ts';
 import { isDnsLabel, isLabelValue, isQualifiedName } from './names.ts';
 import type { LabelSelector, LabelSelectorRequirement, ObjectMeta, OwnerReference, StringMap } from './types.ts';
@@ -181,7 +181,7 @@ export function validateRequirement(
 
 /** `Invalid value: <new>: field is immutable`, if the value has changed. */
 export function validateImmutable(errors: FieldError[], value: unknown, old: unknown, field: string): void {
-  if (!semanticEqual(value, old)) errors.push(invalid(field, value, FIELD_IMMUTABLE));
+  if (!decodedEqual(value, old)) errors.push(invalid(field, value, FIELD_IMMUTABLE));
 }
 
 /** Creates an update validation that refuses changes of these fields, such as `spec.selector`. */

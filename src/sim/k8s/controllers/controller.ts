@@ -38,7 +38,7 @@ export interface Controller<Watched extends ResourceName = ResourceName, Own = u
   readonly workersFlag?: string | undefined;
   /** The first and the longest delay before a failed key is retried; default 5 ms and 1000 s. */
   readonly backoff?: BackoffLimits | undefined;
-  /** If the API server still refuses a write after this many retries, the key waits for its next change. Default: no limit. */
+  /** If a write still fails after this many retries, the key waits for its next change. Default: no limit. */
   readonly maxRetries?: number | undefined;
   /** Not included in `--controllers=*`: must be named. */
   readonly onlyWhenNamed?: boolean | undefined;

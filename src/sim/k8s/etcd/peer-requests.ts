@@ -7,6 +7,8 @@ import { addRemote, type ClusterView, type PeerRequest, REMOVED } from './peers.
 import { receive } from './ready-loop.ts';
 import { serveRequest } from './requests.ts';
 import { refuse, type Server } from './server-memory.ts';
+import { clusterId, memberId } from './start/member-id.ts';
+import { DEFAULT_CLUSTER_TOKEN } from './start/new-cluster.ts';
 import { memberList } from './store/apply.ts';
 
 export function servePeer(server: Server, io: Io, call: CallId, from: string, request: PeerRequest): void {
@@ -20,8 +22,10 @@ export function servePeer(server: Server, io: Io, call: CallId, from: string, re
       return;
     }
     case 'PeerStream':
-      if (request.clusterId !== disk.clusterId) io.cancel(call, 'cluster ID mismatch');
-      else if (disk.store.removed.has(request.id)) io.cancel(call, REMOVED);
+      if (request.clusterId !== disk.clusterId) {
+        if (isFoundedAgain(server, request)) io.meetLimit(SAME_ID);
+        io.cancel(call, 'cluster ID mismatch');
+      } else if (disk.store.removed.has(request.id)) io.cancel(call, REMOVED);
       else {
         server.inbound.set(call, request.id);
         addRemote(server, io, request.id, request.urls);
@@ -38,4 +42,16 @@ export function servePeer(server: Server, io: Io, call: CallId, from: string, re
       if (raft.role === 'leader') serveRequest(server, io, call, from, request.request);
       else refuse(io, call, etcdErrors.notLeader);
   }
+}
+
+const SAME_ID =
+  "not simulated: the cluster ID of kubeadm's first etcd member. With new data it would get its old ID again, and hear the other members";
+
+/** The simulation starts the members of all control planes together, which gives another cluster ID than the first one gets alone. */
+function isFoundedAgain(
+  { config, disk }: Server,
+  peer: { readonly id: string; readonly urls: readonly string[] },
+): boolean {
+  const isAlone = config.initialCluster.length === 1 && disk.clusterId === clusterId([disk.memberId]);
+  return isAlone && peer.id === memberId(peer.urls, DEFAULT_CLUSTER_TOKEN);
 }

@@ -122,7 +122,8 @@ export function createFiles(kernel: Kernel): Files {
   function locateName(process: Process, given: string, followLast: boolean): FileLocation | undefined {
     const place = locateOnHost(process, given, followLast);
     if (place === undefined || !('host' in place) || mountsOf(place.host).size === 0) return place;
-    const { host, path, readOnly, isLost, isNfs } = throughMounts(state, place.host, place.path);
+    const own = process.mounts && mountedPath(process.mounts, resolveLinks(process, given, followLast)).mount;
+    const { host, path, readOnly, isLost, isNfs } = throughMounts(state, place.host, place.path, own?.shows);
     if (isLost) return { data: undefined, readOnly: true, problem: 'input/output error' };
     if (isNfs && !servesNfs(state, host))
       meetLimit(state, process, 'not simulated: waiting for an NFS server that has stopped; its files stay readable');

@@ -50,11 +50,14 @@ export interface MountedPlace {
   readonly isNfs?: boolean;
 }
 
-/** Follows mounts from a path of a host to the machine and path that hold the file. */
-export function throughMounts(state: KernelState, from: Host, path: string): MountedPlace {
+/**
+ * Follows mounts from a path of a host to the machine and path that hold the file.
+ * @param shown  the only mount points that the path can begin at
+ */
+export function throughMounts(state: KernelState, from: Host, path: string, shown?: readonly string[]): MountedPlace {
   let place: MountedPlace = { host: from, path, readOnly: false, squashesRoot: false, isLost: false };
   // A volume is mounted once for the node, and from there for each pod.
-  for (let next = innermost(place); next !== undefined; next = innermost(place)) {
+  for (let next = innermost(place, shown); next !== undefined; next = innermost(place)) {
     const [directory, mount] = next;
     const host = state.hosts.get(mount.host);
     if (host === undefined) return { ...place, isLost: true };
@@ -79,9 +82,10 @@ export function servesNfs({ listeners }: KernelState, { name }: Host): boolean {
   return false;
 }
 
-function innermost({ host, path }: MountedPlace): readonly [string, HostMount] | undefined {
+function innermost({ host, path }: MountedPlace, shown?: readonly string[]): readonly [string, HostMount] | undefined {
   let found: readonly [string, HostMount] | undefined;
   for (const entry of mountsOf(host))
-    if (isWithin(path, entry[0]) && entry[0].length >= (found?.[0].length ?? 0)) found = entry;
+    if (isWithin(path, entry[0]) && entry[0].length >= (found?.[0].length ?? 0) && shown?.includes(entry[0]) !== false)
+      found = entry;
   return found;
 }

@@ -38,6 +38,7 @@ export const EXTENSIONS = {
 
 const EXTENSION_REQUEST = '1.2.840.113549.1.9.14';
 const DNS_NAME = TAG.implicit + 2;
+const EMAIL = TAG.implicit + 1;
 const URI = TAG.implicit + 6;
 const IP_ADDRESS = TAG.implicit + 7;
 
@@ -152,9 +153,13 @@ export function partsOf(der: Uint8Array | string) {
 }
 
 /** The URIs among the alternative names of a certificate, such as a SPIFFE identity. Only a real certificate has any. */
-export function urisOf({ der = '' }: Certificate): string[] {
+export const urisOf = (certificate: Certificate): string[] => namesWith(URI, certificate);
+
+export const emailNamesOf = (certificate: Certificate): string[] => namesWith(EMAIL, certificate);
+
+function namesWith(wanted: number, { der = '' }: Certificate): string[] {
   const names = childrenOf(extensionValue(partsOf(der).extensions, EXTENSIONS.subjectAltName));
-  return names.filter(({ tag }) => tag === URI).map(({ content }) => textOfUtf8(content) ?? '');
+  return names.filter(({ tag }) => tag === wanted).map(({ content }) => textOfUtf8(content) ?? '');
 }
 
 function extensionsIn(wrapper: Element | undefined): Extension[] {

@@ -8,7 +8,7 @@ import {
 import type { CpuShare } from '../../kernel/cpu.ts';
 import { sharedMemoryOf } from '../../kernel/files/disks.ts';
 import { sourceOf } from '../../kernel/files/resolve-path.ts';
-import type { Mount } from '../../kernel/io.ts';
+import type { Io, Mount } from '../../kernel/io.ts';
 import { confinementOf, mayStart } from '../container/confinement.ts';
 import { HOST_PIDS } from '../container/container-processes.ts';
 import { userOf } from '../container/image-user.ts';
@@ -41,7 +41,7 @@ function isPlainRoot({ uid, groups }: ContainerUser = { uid: 0, gid: 0, groups: 
 }
 
 export function taskSpec(
-  files: Disk,
+  machine: Disk & Pick<Io, 'mounts'>,
   disk: ContainerdDisk,
   container: StoredContainer,
   sandbox: StoredSandbox,
@@ -53,9 +53,9 @@ export function taskSpec(
   if (found === undefined || !found.ok) return `image "${config.imageRef}": not found`;
   const { image } = found;
   const line = commandOf(config, image);
-  const command = resolveIn(files, container, image, line);
+  const command = resolveIn(machine, container, image, line);
   if (!command.ok) return command.error;
-  const confinement = confinementOf(files, config);
+  const confinement = confinementOf(machine, config);
   if (!mayStart(confinement, line[0] ?? '')) return `exec: "${line[0]}": permission denied`;
   const kernelFiles = config.security?.privileged ? 'writable' : config.security?.isProcUnmasked && 'unmasked';
   const mounts: Mount[] = [
@@ -70,10 +70,16 @@ export function taskSpec(
     mounts.push({ path: '/dev/shm', source: sharedMemoryOf(sandbox.id) });
   if (config.readOnlyRoot === true)
     for (const path of image.volumes) mounts.push({ path, source: `${rootfs(container.id)}${path}` });
-  for (const { containerPath, hostPath, readOnly, image: shown } of config.mounts) {
+  for (const { containerPath, hostPath, readOnly, isPrivate, image: shown } of config.mounts) {
     const files = shown && imageFiles(registry, findImage(disk, shown.id)?.name ?? '', shown.subPath);
     if (typeof files === 'string') return files;
-    if (files === undefined) mounts.push({ path: containerPath, source: hostPath, ...(readOnly ? { readOnly } : {}) });
+    if (files === undefined)
+      mounts.push({
+        path: containerPath,
+        source: hostPath,
+        ...(readOnly ? { readOnly } : {}),
+        ...(isPrivate && { shows: [...machine.mounts().keys()] }),
+      });
     else mounts.push({ path: containerPath, files, readOnly: true });
   }
   if (image.files['/etc/os-release'] !== undefined) mounts.push(...runDirectoryLink(mounts));

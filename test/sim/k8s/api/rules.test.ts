@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { evaluateCel } from '../../../../src/sim/k8s/api/cel/cel.ts';
+import { admissionVariables } from '../../../../src/sim/k8s/api/cel/cel-admission.ts';
 import { estimateCost } from '../../../../src/sim/k8s/api/cel/cel-cost.ts';
 import { compileCel } from '../../../../src/sim/k8s/api/cel/cel-errors.ts';
 import { DYN } from '../../../../src/sim/k8s/api/cel/cel-types.ts';
@@ -78,4 +79,33 @@ describe('a validation rule', () => {
     const endless = 'lists.range(2000).all(a, lists.range(2000).all(b, a + b >= 0))';
     expect(evaluateCel(endless, {})).toEqual({ ok: false, error: 'operation cancelled: actual cost limit exceeded' });
   });
+});
+
+it('the rules of one object share a budget, and none runs after it is spent', () => {
+  const rules = Array.from({ length: 40 }, () => ({ rule: 'self + self != ""' }));
+  const schema = {
+    type: 'string',
+    'x-kubernetes-validations': [...rules, { rule: 'false' }],
+  };
+  const errorsFor = (length: number) => validateRules(schema, 'a'.repeat(length), undefined).map(({ body }) => body);
+  expect(errorsFor(1)).toEqual([expect.stringContaining('failed rule: false')]);
+  expect(errorsFor(3_000_000)).toEqual([expect.stringContaining('running out of cost budget')]);
+});
+
+it.each([
+  ["duration('1500ns')", false],
+  ["duration('0.5us')", false],
+  ["timestamp('2026-01-01T00:00:00.0000001Z')", false],
+  ["duration('2000ns')", true],
+  ["timestamp('2026-01-01T00:00:00.000001000Z')", true],
+])('evaluates %s only if it has whole microseconds', (expression, ok) => {
+  expect(evaluateCel(expression, {})).toMatchObject(ok ? { ok } : { error: expect.stringMatching(/^not simulated/) });
+});
+
+it.each([
+  ["authorizer.requestResource.name('a').check('get').allowed()", false],
+  ["authorizer.resource('pods').check('get').allowed()", true],
+  ["authorizer.group('').check('get').allowed()", true],
+])('checks the order of the steps in %s', (expression, isWrong) => {
+  expect(typeof compileCel(expression, admissionVariables(false)) === 'string').toBe(isWrong);
 });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Pod } from '../../../../src/sim/k8s/api/types.ts';
 import { decodeAnswer, STATUS } from '../../../../src/sim/k8s/apiserver/admit/webhook-answer.ts';
 import { encodeBase64, encodeBase64Url } from '../../../../src/sim/lib/base64.ts';
-import { CONTAINER, CORE, create, DRY, objectOf, pod, verdict, worldWith } from './requests.ts';
+import { CONTAINER, CORE, create, createNamespace, DRY, objectOf, pod, verdict, worldWith } from './requests.ts';
 import { CA_CERTIFICATE, type Converter } from './world.ts';
 
 const world = worldWith();
@@ -243,4 +243,26 @@ it.each([
     ok: false,
     error,
   });
+});
+
+it('a webhook sees the managed fields of the new and the old object', () => {
+  register([]);
+  objectOf(world.post(MAPS, { metadata: { name: 'managed' }, data: { k: 'v' } }));
+  register([], [ALLOWING]);
+  objectOf(world.patch(`${MAPS}/managed`, { data: { more: 'w' } }));
+  const owning = (data: object) => ({ metadata: { managedFields: [{ fieldsV1: { 'f:data': data } }] } });
+  expect(requests).toMatchObject([{ object: owning({ 'f:k': {}, 'f:more': {} }), oldObject: owning({ 'f:k': {} }) }]);
+  expect(requests[0]).not.toMatchObject({ oldObject: owning({ 'f:more': {} }) });
+});
+
+it('a namespace selector fails the request for an object that has outlived its namespace', () => {
+  register([]);
+  const path = createNamespace(world, 'gone');
+  create(world, `${path}/configmaps`, { metadata: { name: 'left' } });
+  objectOf(world.put(`${path}/finalize`, { ...objectOf<object>(world.delete(path)), spec: { finalizers: [] } }));
+  const namespaceSelector = { matchLabels: { a: 'b' } };
+  register([], [{ ...ALLOWING, namespaceSelector }]);
+  expect(verdict(world.delete(`${path}/configmaps/left`))).toBe('404 namespaces "gone" not found');
+  register([], [{ ...ALLOWING, namespaceSelector, objectSelector: namespaceSelector }]);
+  expect(verdict(world.delete(`${path}/configmaps/left`))).toBe('ok');
 });

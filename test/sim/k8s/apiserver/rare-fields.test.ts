@@ -1,6 +1,6 @@
 /** Wrong values in fields that few objects have. */
 import { expect, it } from 'vitest';
-import { CORE, DRY, pod, verdict, worldWith } from './requests.ts';
+import { CORE, create, DRY, objectOf, pod, verdict, worldWith } from './requests.ts';
 
 const world = worldWith();
 const OLD = 'scheduler.alpha.kubernetes.io';
@@ -42,4 +42,11 @@ it.each([
   ],
 ])('refuses %s', (_what, path, body, error) => {
   expect(verdict(world.post(path, body, DRY))).toMatch(new RegExp(`^422 .*${error}`));
+});
+
+it('raises the generation for an empty struct, but not for an empty map or list', () => {
+  const path = `${CORE}/podtemplates`;
+  create(world, path, { metadata: { name: 'a' }, template: pod('a') });
+  const after = (spec: object) => objectOf(world.patch(`${path}/a`, { template: { spec } })).metadata.generation;
+  expect([after({ nodeSelector: {}, tolerations: [] }), after({ affinity: {} })]).toEqual([1, 2]);
 });

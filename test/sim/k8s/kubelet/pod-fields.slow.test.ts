@@ -143,7 +143,7 @@ it('starts no pod with a sysctl whose value is not numeric', () => {
 
 describe('volumes', () => {
   it.each([
-    ['HostToContainer', '/host', true],
+    ['HostToContainer', '/host', false],
     ['Bidirectional', '/host', true],
     ['Bidirectional', '/var/lib/kubelet/pods', false],
     ['None', '/host', false],

@@ -50,8 +50,9 @@ const NAMESPACE = objectType('Namespace', {
 });
 
 export function admissionVariables(hasParams: boolean): Declared {
-  const objects = all(DYN, 'object', 'oldObject', 'authorizer', ...(hasParams ? ['params'] : []));
-  return new Map(Object.entries({ ...objects, request: REQUEST, namespaceObject: NAMESPACE }));
+  const objects = all(DYN, 'object', 'oldObject', ...(hasParams ? ['params'] : []));
+  const checks = { authorizer: celType('authorizer'), 'authorizer.requestResource': celType('resourceCheck') };
+  return new Map(Object.entries({ ...objects, ...checks, request: REQUEST, namespaceObject: NAMESPACE }));
 }
 
 /** Declares the types whose literals mutating policies may use. */

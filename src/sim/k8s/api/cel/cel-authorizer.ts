@@ -25,7 +25,18 @@ export interface Verdict {
 
 export type Authorize = (resourceCheck: ResourceCheck, verb: string) => Verdict;
 
-/** One type for all steps of the chain, because they differ only in which attributes are set. */
+/** Each step of a chain: what it is called on, the attribute that it sets, and what it returns. */
+const STEPS = [
+  ['authorizer', 'path', 'pathCheck'],
+  ['authorizer', 'group', 'groupCheck'],
+  ['groupCheck', 'resource', 'resourceCheck'],
+  ['resourceCheck', 'subresource', 'resourceCheck'],
+  ['resourceCheck', 'namespace', 'resourceCheck'],
+  ['resourceCheck', 'name', 'resourceCheck'],
+  ['resourceCheck', 'fieldSelector', 'resourceCheck'],
+] as const;
+
+/** The value of every step. */
 interface Check {
   readonly authorize: Authorize;
   readonly resourceCheck: ResourceCheck;
@@ -36,8 +47,10 @@ interface Check {
  * @param request  the resource of the request
  */
 export function authorizerVariables(authorize: Authorize, request: ResourceCheck): Readonly<Record<string, unknown>> {
-  const checkOf = (resourceCheck: ResourceCheck) => new Opaque('authorizer', { authorize, resourceCheck });
-  return { authorizer: checkOf({}), 'authorizer.requestResource': checkOf(request) };
+  return {
+    authorizer: new Opaque('authorizer', { authorize, resourceCheck: {} }),
+    'authorizer.requestResource': new Opaque('resourceCheck', { authorize, resourceCheck: request }),
+  };
 }
 
 export function authorization(): readonly Overload[] {
@@ -46,19 +59,21 @@ export function authorization(): readonly Overload[] {
     resourceCheck: { ...resourceCheck, ...more },
   });
   return [
-    ...['path', 'group', 'resource', 'subresource', 'namespace', 'name', 'fieldSelector'].map((field) =>
-      overload(`authorizer ${field}(string): authorizer`, (from: Check, value: string) => {
+    ...STEPS.map(([receiver, field, result]) =>
+      overload(`${receiver} ${field}(string): ${result}`, (from: Check, value: string) => {
         if ((field === 'path' || field === 'resource') && value.trim() === '') fail(`${field} must not be empty`);
         return narrowed(from, { [field]: value });
       }),
     ),
     // Only a webhook would look at the labels.
-    overload('authorizer labelSelector(string): authorizer', (from: Check) => from),
+    overload('resourceCheck labelSelector(string): resourceCheck', (from: Check) => from),
     overload('authorizer serviceAccount(string, string): authorizer', (from: Check, namespace: string, name: string) =>
       narrowed(from, { account: { namespace, name } }),
     ),
-    overload('authorizer check(string): decision', ({ authorize, resourceCheck }: Check, verb: string) =>
-      authorize(resourceCheck, verb),
+    ...['pathCheck', 'resourceCheck'].map((receiver) =>
+      overload(`${receiver} check(string): decision`, ({ authorize, resourceCheck }: Check, verb: string) =>
+        authorize(resourceCheck, verb),
+      ),
     ),
     overload('decision allowed(): bool', ({ allowed }: Verdict) => allowed),
     overload('decision reason(): string', ({ reason }: Verdict) => reason),

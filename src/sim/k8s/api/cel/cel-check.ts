@@ -74,7 +74,12 @@ function typeOf(node: Expression, scope: Scope): CelType {
     case 'has':
       fieldType(node, scope);
       return BOOL;
-    case 'select':
+    case 'select': {
+      // The name of a variable can have a dot: `authorizer.requestResource`.
+      const qualified =
+        node.operand.kind === 'name' ? scope.declared.get(`${node.operand.name}.${node.field}`) : undefined;
+      return qualified ?? fieldType(node, scope);
+    }
     case 'optionalSelect':
       return fieldType(node, scope);
     case 'list':

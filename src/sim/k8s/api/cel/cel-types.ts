@@ -50,6 +50,11 @@ const FULL_NAMES: Readonly<Record<string, string>> = {
   ip: 'net.IP',
   cidr: 'net.CIDR',
   optional: 'optional_type',
+  authorizer: 'kubernetes.authorization.Authorizer',
+  pathCheck: 'kubernetes.authorization.PathCheck',
+  groupCheck: 'kubernetes.authorization.GroupCheck',
+  resourceCheck: 'kubernetes.authorization.ResourceCheck',
+  decision: 'kubernetes.authorization.Decision',
 };
 
 /** As in error messages: `map(string, int)`. */

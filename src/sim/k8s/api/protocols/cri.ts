@@ -55,6 +55,8 @@ export interface CriMount {
   /** Empty for an image volume. */
   readonly hostPath: string;
   readonly readOnly: boolean;
+  /** A directory of the node with `mountPropagation: None`. */
+  readonly isPrivate?: true;
   /** Mounts the files of an image, or of a directory in it. */
   readonly image?: { readonly id: string; readonly subPath: string };
 }

@@ -133,7 +133,7 @@ export function validateValidatingPolicy({ metadata, spec = {} }: AdmissionPolic
     errors.push(required('spec.validations', detail), required('spec.auditAnnotations', detail));
   }
   const known = validateVariables(errors, spec.variables, admissionVariables(spec.paramKind !== undefined));
-  const forMessages = new Map([...known].filter(([name]) => name !== 'authorizer'));
+  const forMessages = new Map([...known].filter(([name]) => !name.startsWith('authorizer')));
   validations.forEach(({ expression = '', message = '', messageExpression = '', reason }, i) => {
     const field = `spec.validations[${i}]`;
     validateExpression(errors, expression, `${field}.expression`, known, ['bool']);

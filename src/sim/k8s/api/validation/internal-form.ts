@@ -6,7 +6,7 @@
 import { record } from '../../../lib/fields.ts';
 import { isRecord } from '../../../lib/is-record.ts';
 import { unifiedDiff } from '../../../lib/unified-diff.ts';
-import { semanticEqual } from '../equal.ts';
+import { decodedEqual } from '../equal.ts';
 import { type FieldError, goJson, invalid, sortedMap } from '../field-error.ts';
 import { FIELD_IMMUTABLE } from '../metadata.ts';
 import { canonicalQuantity } from '../quantity.ts';
@@ -65,7 +65,7 @@ export function validateSameObject(
   old: unknown,
   field: string,
 ): void {
-  if (!semanticEqual(value, old)) errors.push(invalid(field, internalObject(typeName, value), FIELD_IMMUTABLE));
+  if (!decodedEqual(value, old)) errors.push(invalid(field, internalObject(typeName, value), FIELD_IMMUTABLE));
 }
 
 /** Creates an update validation that refuses changes of the spec. */

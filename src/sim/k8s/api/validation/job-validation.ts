@@ -6,7 +6,7 @@
 import { integer } from '../../../lib/fields.ts';
 import { parseCron } from '../../../lib/time/cron-schedule.ts';
 import { zoneOffsetMs } from '../../../lib/time/time-zones.ts';
-import { semanticEqual } from '../equal.ts';
+import { decodedEqual, semanticEqual } from '../equal.ts';
 import {
   type FieldError,
   invalid,
@@ -199,7 +199,7 @@ export function validateJobUpdate(job: Job, old: Job): readonly FieldError[] {
     errors.push(invalid('spec.completions', completions, 'can only be modified in tandem with spec.parallelism'));
   validateImmutable(errors, spec.selector, old.spec.selector, 'spec.selector');
   if (!isWaiting(old)) {
-    if (!semanticEqual(spec.template, old.spec.template))
+    if (!decodedEqual(spec.template, old.spec.template))
       errors.push(invalid('spec.template', internalTemplate(spec.template), FIELD_IMMUTABLE));
   } else if (!semanticEqual(fixedPart(spec.template.spec), fixedPart(old.spec.template.spec)))
     errors.push(invalid('spec.template.spec', internalPodSpec(spec.template.spec), FIELD_IMMUTABLE));

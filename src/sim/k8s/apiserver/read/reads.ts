@@ -22,6 +22,7 @@ import {
 import type { KubeObject, ListMeta } from '../../api/types.ts';
 import { convertTo } from '../convert/conversion.ts';
 import { selectConverted, splitFields } from '../convert/custom-fields.ts';
+import { warnOfLackingObjects } from '../lacking-objects.ts';
 import type { ApiRequest, Server } from '../memory.ts';
 import { answer, kindOf, noSubresource, refuse, refuseAt, storageKey, warn } from '../request.ts';
 import { askEtcd, type EtcdAnswer, etcdFailure } from '../store/etcd-connection.ts';
@@ -53,6 +54,7 @@ export function read(server: Server, request: ApiRequest): undefined {
     return;
   }
   warn(request, kind.deprecation);
+  warnOfLackingObjects(server.me, request, kind);
   if (kind.plural === 'componentstatuses' && attributes.verb !== 'watch') probeComponents(server, request);
   else if (!kind.stored || !kind.verbs.includes(attributes.verb)) refuse(request, methodNotAllowed());
   else if (attributes.verb === 'get') get(server, request, kind);

@@ -19,6 +19,7 @@ import { refuseEscalation } from '../authorize/rbac-escalation.ts';
 import { answerReview, isReview } from '../authorize/reviews.ts';
 import { convertTo } from '../convert/conversion.ts';
 import { beginAttempt, beginCheck } from '../gates.ts';
+import { warnOfLackingObjects } from '../lacking-objects.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
 import { isDryRun, kindOf, kindOfChange, noSubresource, refuse, refuseAt, storageKey, warn } from '../request.ts';
 import { askEtcd, type EtcdAnswer, etcdFailure } from '../store/etcd-connection.ts';
@@ -227,6 +228,7 @@ function propose(server: Server, request: ApiRequest): undefined {
   }
   if (subresource === '' && !kind.verbs.includes(verb)) return refuse(request, methodNotAllowed());
   warn(request, kind.deprecation);
+  warnOfLackingObjects(server.me, request, kind);
   const wrong = wrongWriteOptions(request);
   if (wrong !== undefined) return refuse(request, wrong);
   if (isReview(kind) && subresource === '') return answerReview(server, request, kind);

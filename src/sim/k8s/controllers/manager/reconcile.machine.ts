@@ -201,8 +201,7 @@ function retryWithBackOff({ context: { me, io, controller, running, run } }: Rec
   if (run.failure === undefined) return;
   me.failures.set(run.id, run.failure);
   klog(io, 'E', `${run.controller}.go:1`, `"Unhandled Error" err="syncing ${run.key}: ${run.failure.message}"`);
-  const isRefused = run.failure.status >= 400 && run.failure.status < 500;
-  if (isRefused && (running.queue.failures.get(run.key) ?? 0) >= (controller.maxRetries ?? Infinity)) {
+  if ((running.queue.failures.get(run.key) ?? 0) >= (controller.maxRetries ?? Infinity)) {
     forget(running.queue, run.key);
     return;
   }

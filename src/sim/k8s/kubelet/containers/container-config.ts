@@ -97,10 +97,14 @@ export function containerConfig(
     const source = mountSource(io, worker, mount.name, subPath, `${spec.name}/${index}`);
     if (source === undefined)
       return { ok: false, error: `cannot find volume "${mount.name}" to mount into container "${spec.name}"` };
+    const isOfNode = worker.pod.spec.volumes?.some(
+      ({ name, hostPath }) => name === mount.name && hostPath !== undefined,
+    );
     mounts.push({
       containerPath,
       hostPath: source.hostPath,
       readOnly: mount.readOnly === true || source.isReadOnly,
+      ...(isOfNode && (mount.mountPropagation ?? 'None') === 'None' && { isPrivate: true }),
     });
   }
   const directory = podDirectory(worker.uid);

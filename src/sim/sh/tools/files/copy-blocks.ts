@@ -186,6 +186,8 @@ function isFilling(run: ShellRun, { input, left, done }: DdState, output: OpenFi
 
 /** Grows the output by a piece, or by as much as fits on the disk. */
 function fill(run: ShellRun, state: DdState, output: OpenFile): Wait | string {
+  if (state.input.k === 'device' && state.input.name === 'random')
+    run.io.meetLimit('not simulated: more than 1 MiB of random bytes from dd; the rest of the file reads as zeros');
   // So far the position counted characters.
   output.at = Math.max(output.at, byteLength(readText(run, output.path) ?? ''));
   const { sizeBytes, usedBytes } = run.io.diskSpace(output.path);

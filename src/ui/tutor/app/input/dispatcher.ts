@@ -44,6 +44,7 @@ export class Dispatcher {
   readonly #bindings: readonly Binding[];
   /** nano asks for the file's name after its question, so its users press Enter once more. */
   #hasConfirmedSaving = false;
+  #lastKey = '';
   #lastClickedLine = '';
   /** The last key went to the X-ray beside the prompt. */
   #isInXRay = false;
@@ -126,6 +127,10 @@ export class Dispatcher {
     const shell = isTyping(model) ? tutor.shell : undefined;
     const isLeftOver = name === 'enter' && this.#hasConfirmedSaving;
     this.#hasConfirmedSaving = false;
+    // These keys detach the real kubectl, so whoever presses them in a pod does not want to quit.
+    const detaches = this.#lastKey === 'ctrl+p' && name === 'ctrl+q';
+    this.#lastKey = name;
+    if (detaches && shell?.refuseDetaching()) return true;
     if (isLeftOver || (shell?.isSearching && shell.press(name, text))) return true;
     const isBlank = !shell?.terminal.editor.line;
     if (name === 'enter' && !isBlank) showPresent(tutor);

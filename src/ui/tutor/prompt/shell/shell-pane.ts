@@ -2,6 +2,7 @@
 
 import {
   isAtShell,
+  isInPod,
   isOutermost,
   isSameLogin,
   isSamePlace,
@@ -284,6 +285,14 @@ export class ShellPane {
     if (isSamePlace(this.terminal.place, this.#home)) return;
     await this.#shell.run('', () => {}, AbortSignal.abort());
     this.showPrompt();
+  }
+
+  /** Answers Ctrl-P Ctrl-Q, and drops the line that Ctrl-P has recalled. @returns false outside a pod */
+  refuseDetaching(): boolean {
+    if (!isInPod(this.terminal.place)) return false;
+    this.#whenFree((pane) => pane.#pressNow('ctrl+n', ''));
+    this.tell({ tone: 'info', markdown: shellWords[this.#host.language()].noDetaching });
+    return true;
   }
 
   /** Call when the shell has moved to another place without a command. */

@@ -4,6 +4,7 @@ import { type Bilingual, counted } from '../../../../sim/lib/language.ts';
 
 const english = {
   howToQuit: 'To leave the tutor, type `quit`.',
+  noDetaching: 'Detaching with Ctrl-P Ctrl-Q is not simulated. To leave the pod, type `exit`.',
   above: (lines: number) => `↑ ${counted(lines, 'more line')} · PgUp`,
   wider: (columns: number) => `${counted(columns, 'more column')} · PgUp`,
   search: 'search',
@@ -21,6 +22,7 @@ export type ShellWords = typeof english;
 
 const spanish: ShellWords = {
   howToQuit: 'Para dejar el tutor, escribe `salir`.',
+  noDetaching: 'Desconectarse con Ctrl-P Ctrl-Q no está simulado. Para dejar el pod, escribe `exit`.',
   above: (lines) => `↑ ${counted(lines, 'línea')} más · PgUp`,
   wider: (columns) => `${counted(columns, 'columna')} más · PgUp`,
   search: 'buscar',

@@ -149,6 +149,8 @@ test.each<[string, Scene[], unknown[]]>([
   ['pagedown', [talk(), editing()], [event('document.changed')]],
   ['pagedown', [talk(), editing({ text: 'c' })], [event('document.changed')]],
 
+  ['ctrl+p ctrl+q', [{ shell: { refuseDetaching: () => true } }], ['shell ctrl+p']],
+  ['ctrl+p ctrl+q', [{ shell: { refuseDetaching: () => false } }], ['shell ctrl+p', 'give quit ctrl+q']],
   ['f1', [editing()], ['give help f1']],
   ['f1', [paging(1)], ['give help f1']],
   ['q', [paging(1)], ['overlay.closed']],

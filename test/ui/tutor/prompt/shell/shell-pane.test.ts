@@ -276,3 +276,13 @@ test("if the laptop's shell cannot be loaded, a command prints bad input and thr
   await expect(run(new Error('bug'))).rejects.toThrow('bug');
   expect(await failing(bad).complete('ls', 2)).toEqual({ from: 2, candidates: [] });
 });
+
+test('Ctrl-P Ctrl-Q in a pod leaves the line as it was', async () => {
+  const { pane, terminal, moveTo, press } = open();
+  press('a', 'enter');
+  await pass();
+  expect(pane.refuseDetaching()).toBe(false);
+  moveTo('/ # ');
+  press('b', 'ctrl+p');
+  expect([pane.refuseDetaching(), terminal.editor.line]).toEqual([true, 'b']);
+});

@@ -15,6 +15,8 @@ import { fail } from '../cel-values.ts';
 import { type Overload, overload } from './overload.ts';
 
 const SECOND = 1_000_000n;
+/** A time or duration with a part of a microsecond. */
+const FINER = /\.\d{6}0*[1-9]|\.\d{3}0*[1-9]\d*ms|\.0*[1-9]\d*[uµμ]s|[1-9]\d{0,2}ns/;
 const DURATION_UNITS = { Hours: 3_600n * SECOND, Minutes: 60n * SECOND, Seconds: SECOND, Milliseconds: 1_000n };
 
 const PARTS: Readonly<Record<string, (time: CivilTime, epochMs: number) => number>> = {
@@ -31,12 +33,14 @@ const PARTS: Readonly<Record<string, (time: CivilTime, epochMs: number) => numbe
 };
 
 export function times(): readonly Overload[] {
-  const parsed = (us: number | undefined, type: string) =>
-    us === undefined ? fail(`type conversion error from 'string' to 'google.protobuf.${type}'`) : BigInt(us);
+  const parsed = (text: string, us: number | undefined, type: string) => {
+    if (us === undefined) return fail(`type conversion error from 'string' to 'google.protobuf.${type}'`);
+    return FINER.test(text) ? fail(`not simulated: the nanoseconds of ${text}`) : BigInt(us);
+  };
   return [
-    overload('timestamp(string): timestamp', (text: string) => parsed(parseMicroTime(text), 'Timestamp')),
+    overload('timestamp(string): timestamp', (text: string) => parsed(text, parseMicroTime(text), 'Timestamp')),
     overload('timestamp(int): timestamp', (seconds: bigint) => seconds * SECOND),
-    overload('duration(string): duration', (text: string) => parsed(parseGoDuration(text), 'Duration')),
+    overload('duration(string): duration', (text: string) => parsed(text, parseGoDuration(text), 'Duration')),
     overload('int(timestamp): int', (us: bigint) => us / SECOND),
     overload('int(duration): int', (us: bigint) => us * 1_000n),
     overload('string(timestamp): string', timestampText),

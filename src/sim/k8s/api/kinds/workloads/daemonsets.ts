@@ -1,6 +1,6 @@
 import { goQuote } from '../../../../lib/go-quote.ts';
 import { withFields } from '../../../../lib/map-same.ts';
-import { semanticEqual } from '../../equal.ts';
+import { decodedEqual } from '../../equal.ts';
 import { defineKind, specChanged } from '../../kind.ts';
 import { immutableFields } from '../../metadata.ts';
 import { defaultTemplate } from '../../pods/pod-defaults.ts';
@@ -38,7 +38,7 @@ export const daemonsets = defineKind<DaemonSet>({
   prepareCreate: (set) => withTemplateGeneration(set, Math.max(1, templateGeneration(set))),
   raisesGeneration: specChanged,
   prepareUpdate(set, old) {
-    const changed = !semanticEqual(set.spec.template, old.spec.template);
+    const changed = !decodedEqual(set.spec.template, old.spec.template);
     return withTemplateGeneration(set, templateGeneration(old) + (changed ? 1 : 0));
   },
   validate: validateDaemonSet,

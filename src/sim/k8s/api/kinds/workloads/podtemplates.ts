@@ -1,5 +1,5 @@
 import { withFields } from '../../../../lib/map-same.ts';
-import { semanticEqual } from '../../equal.ts';
+import { decodedEqual } from '../../equal.ts';
 import type { FieldError } from '../../field-error.ts';
 import { defineKind } from '../../kind.ts';
 import { defaultTemplate } from '../../pods/pod-defaults.ts';
@@ -25,7 +25,7 @@ export const podtemplates = defineKind<PodTemplate>({
     if (template !== undefined) validateTemplate(errors, template, 'template');
     return errors;
   },
-  raisesGeneration: (object, old) => !semanticEqual(object.template, old.template),
+  raisesGeneration: (object, old) => !decodedEqual(object.template, old.template),
   warnings: templateWarnings(({ template }) => template, 'template', false),
   columns: columns('Name,Containers,Images,Pod Labels'),
   row: (object) => [

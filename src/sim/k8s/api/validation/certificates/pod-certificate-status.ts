@@ -2,11 +2,14 @@
  * Validation of a signer's answer to a PodCertificateRequest. It answers once: with a certificate, a denial or a failure.
  * @source pkg/apis/certificates/validation/validation.go ValidatePodCertificateRequestStatusUpdate
  */
+
 import { canonicalIp } from '../../../../lib/address.ts';
 import { byteLength } from '../../../../lib/bytes.ts';
 import { type Certificate, certificateIn } from '../../../../lib/certificates/certificate.ts';
 import { pemBlocks } from '../../../../lib/certificates/pem.ts';
+import { emailNamesOf } from '../../../../lib/certificates/x509.ts';
 import { parseTime } from '../../../../lib/time/time.ts';
+import { hasFormat } from '../../custom/string-formats.ts';
 import { semanticEqual } from '../../equal.ts';
 import { type FieldError, invalid, invalidUnquoted, notSupported, required, tooLong } from '../../field-error.ts';
 import type { Condition, PodCertificateRequest } from '../../types.ts';
@@ -73,6 +76,8 @@ function issueErrors(request: PodCertificateRequest, nowMs: number): readonly Fi
   const leaf = certificateIn(first);
   if (leaf === undefined) return badChain('leaf certificate does not parse as valid X.509');
   const errors = leaf.sans.filter((name) => canonicalIp(name) === undefined).flatMap(dnsNameErrors);
+  for (const address of emailNamesOf(leaf).filter((name) => !hasFormat('email', name)))
+    errors.push(invalid(CHAIN, address, 'leaf certificate should not contain invalid EmailAddress'));
   if (leaf.keyId !== requestedKeyId(request))
     return [...errors, ...badChain('leaf certificate was not issued to the requested public key')];
   const consistent = 'must be present and consistent with the issued certificate';

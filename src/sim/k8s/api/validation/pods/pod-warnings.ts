@@ -117,10 +117,9 @@ export function podWarnings(spec: PodSpec, annotations: StringMap = {}, prefix =
 
 /** Storage drivers share their mounts below /var/lib with the node, and the simulated ones do mount there. */
 function warnOfPropagation(warnings: Warnings, { volumeMounts = [] }: Container, path: string): void {
-  for (const [i, { mountPropagation = 'None', mountPath }] of volumeMounts.entries()) {
-    const isOfDriver = mountPropagation === 'Bidirectional' && mountPath.startsWith('/var/lib/');
-    if (mountPropagation === 'None' || isOfDriver) continue;
-    const text = "not simulated: mount propagation; every container sees the node's mounts, and makes none of its own";
+  for (const [i, { mountPropagation, mountPath }] of volumeMounts.entries()) {
+    if (mountPropagation !== 'Bidirectional' || mountPath.startsWith('/var/lib/')) continue;
+    const text = 'not simulated: mount propagation from a container, which can mount nothing';
     warnings.push(`${path}.volumeMounts[${i}].mountPropagation: ${text}`);
   }
 }
