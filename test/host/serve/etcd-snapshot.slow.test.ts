@@ -4,6 +4,9 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { findProgram } from '../../../src/host/nodejs/find-program.ts';
+import { createGateway } from '../../../src/shell/laptop/gateway/gateway.ts';
+import { createShell } from '../../../src/shell/laptop/prompt/shell.ts';
+import { say } from '../../shell/laptop/transcript.ts';
 import { serveCluster } from './served-cluster.ts';
 
 const [etcd = '', etcdctl = ''] = [findProgram('etcd'), findProgram('etcdctl')];
@@ -64,5 +67,17 @@ it.skipIf(etcd === '' || etcdctl === '')(
     real.kill('SIGKILL');
     await once(real, 'exit');
     end();
+  },
+);
+
+it.skipIf(etcdctl === '')(
+  'refuses a snapshot that would lack a password (skipped if etcd-client is not installed)',
+  async () => {
+    const { directory, etcd: served, end, world } = await serveCluster('single', { etcd: true });
+    onTestFinished(end);
+    await say(createShell(createGateway(world)), 'ssh cp-1 etcdctl user add ana:pw');
+    await expect(run('snapshot save saved.db', served?.settings ?? {}, directory)).rejects.toThrow(
+      /not simulated: .* ana/,
+    );
   },
 );

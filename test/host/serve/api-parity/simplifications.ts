@@ -33,12 +33,6 @@ export const SIMPLIFICATIONS: readonly Explanation[] = [
     ours: /^metadata\.generation = /,
   },
   {
-    reason: "an empty capacity of a device's request counts as not set",
-    where: /^ResourceClaim(Template)? PUT/,
-    body: /"capacity":\{\}/,
-    real: /^FieldValueInvalid spec: .*field is immutable$/,
-  },
-  {
     reason: 'a dry run shows another free port',
     where: /^Service /,
     blur: (line) => line.replace(/(?<=[nN]odePort = )(?!30070)\d+/, 'PORT'),

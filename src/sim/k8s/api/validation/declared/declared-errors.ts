@@ -3,7 +3,7 @@
  * @source staging/src/k8s.io/apiserver/pkg/registry/rest/validate.go
  */
 import { list, record } from '../../../../lib/fields.ts';
-import { semanticEqual } from '../../equal.ts';
+import { decodedEqual } from '../../equal.ts';
 import type { FieldError } from '../../field-error.ts';
 import { mustTypeSchema } from '../../schema.ts';
 import type { Check, Checked } from './checks.ts';
@@ -45,7 +45,7 @@ function errorsInside(checked: Checked): readonly FieldError[] {
     const inner = byName.get(name)?.type;
     if (inner === undefined) throw new Error(`${type.typeName} has no field ${name}`);
     const [now, before] = [record(value)[name] ?? undefined, record(old)[name] ?? undefined];
-    if (old !== undefined && semanticEqual(now, before)) continue;
+    if (old !== undefined && decodedEqual(now, before)) continue;
     const path = field === '' ? name : `${field}.${name}`;
     errors.push(...errorsOfField(checks, { ...checked, value: now, old: before, field: path, type: inner }));
   }
