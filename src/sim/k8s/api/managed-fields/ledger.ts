@@ -42,7 +42,7 @@ const NOBODY: Managers = new Map();
 const MAX_WRITES = 16;
 /**
  * Number of consecutive writes by one manager that are kept separately; further ones are merged into the last. Merging loses fields that
- * were changed and changed back, which the manager should own.
+ * were changed and changed back, which the manager should own. So the writes of kubectl, which are few, are never merged.
  */
 const MAX_RUN = 3;
 
@@ -97,7 +97,7 @@ export function recordWrite(
   const { managers, writes } = ledger;
   const about = ledger.about.plural === '' ? writtenOf(kind) : ledger.about;
   const maxRun = writer.subresource === 'status' ? 1 : MAX_RUN;
-  if (isRun(writes, writer, maxRun)) {
+  if (isRun(writes, writer, maxRun) && !writer.manager.startsWith('kubectl')) {
     const last = writes[writes.length - 1]!;
     return { about, managers, writes: [...writes.slice(0, -1), joined(last, write)] };
   }
