@@ -49,7 +49,8 @@ export function unreadyCause(cluster: Surroundings, pod: Pod): UnreadyCause | un
 function containerCause(subject: Examined, container: PlacedContainer): ContainerCause | PodCause {
   const { running, waiting } = container.status?.state ?? {};
   const reason = waiting?.reason ?? '';
-  const isBetweenRuns = ['', 'CrashLoopBackOff', 'PodInitializing'].includes(reason);
+  // A container that cannot start alternates between the reason of its failed start and CrashLoopBackOff, and its cause is the same.
+  const isBetweenRuns = ['', 'CrashLoopBackOff', 'RunContainerError', 'PodInitializing'].includes(reason);
   const ended = isBetweenRuns && (!running || hasCrashed(subject, container)) && endCause(subject, container);
   if (ended) return ended;
   if (running)
