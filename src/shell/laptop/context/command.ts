@@ -1,5 +1,6 @@
 /** The interface of a command on the virtual machines, and the context that it runs in. */
 import type { Outlook } from '../../../sim/lib/linux/outlook.ts';
+import type { Task } from '../../../sim/sh/task.ts';
 import type { Gateway } from '../gateway/gateway.ts';
 import type { MachineFiles } from './machine-files.ts';
 import type { SessionMemory } from './session-memory.ts';
@@ -22,6 +23,8 @@ export interface CommandIo {
   hostPath?(path: string): string;
   readonly cwd: string;
   readonly env: ReadonlyMap<string, string>;
+  /** The functions that the calling shell exports. */
+  readonly functions?: Task['functions'];
   /** The complete standard input; '' if there is none or the command does not declare `readsStdin`. */
   readonly stdin: string;
   /** Whether standard input is a pipe, a file or a here-document instead of a terminal. */

@@ -37,7 +37,7 @@ export interface MachineShell {
   /** Lets the line that runs go on beside the prompt, with its screen and its signal. @returns false if there is none */
   setAside(): boolean;
   /** Starts as the child of a shell with this directory and environment. Its own start-up files win over them. */
-  inherit(cwd: string, env: ReadonlyMap<string, string> | undefined): void;
+  inherit(cwd: string, env?: ReadonlyMap<string, string>, functions?: Task['functions']): void;
   /** Gives the lines at its prompt what those of a script have: `$0` and `BASH_SOURCE`, and no history expansion. */
   actAsScript(path: string): void;
   /** Takes over the variables, aliases and functions of another shell, but stays in its own directory. */

@@ -6,6 +6,7 @@ import { type ActiveFault, activeFaults, type World } from '../../../sim/cluster
 import type { KubectlFailure } from '../../../sim/k8s/kubectl/client.ts';
 import type { CallResult } from '../../../sim/k8s/kubectl/connection.ts';
 import type { Language } from '../../../sim/lib/language.ts';
+import type { Task } from '../../../sim/sh/task.ts';
 import type { Gateway } from '../gateway/gateway.ts';
 import type { LaptopHome } from '../home/laptop-home.ts';
 import type { PodTerminal } from '../terminals/pod-terminal.ts';
@@ -76,8 +77,9 @@ interface NestedShell {
   readonly cwd: string;
   /** The pod in whose network it runs. */
   readonly podIp: string | undefined;
-  /** The variables that it inherits; undefined for a fresh environment. */
-  readonly env: ReadonlyMap<string, string> | undefined;
+  /** The variables and functions that it inherits; absent for a fresh environment. */
+  readonly env?: ReadonlyMap<string, string>;
+  readonly functions?: Task['functions'] | undefined;
 }
 
 export type ShellLocation =

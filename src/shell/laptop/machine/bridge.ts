@@ -8,7 +8,7 @@ import { LimitError } from '../../../sim/lib/limit.ts';
 import { withoutPaging } from '../../../sim/lib/linux/paged-output.ts';
 import { environmentOf } from '../../../sim/sh/expansion/variables.ts';
 import { hasEnd } from '../../../sim/sh/interpreter/pipes.ts';
-import { familyOf, reap, spawn } from '../../../sim/sh/interpreter/processes.ts';
+import { exportedFunctions, familyOf, reap, spawn } from '../../../sim/sh/interpreter/processes.ts';
 import { checkAllocation, OutOfMemory } from '../../../sim/sh/memory.ts';
 import { breakPipe, hasInput, hasTerminal, isFull, read, write } from '../../../sim/sh/streams.ts';
 import { type OpenFiles, ShellError, type ShellRun, type Stream, type Task, type Wait } from '../../../sim/sh/task.ts';
@@ -125,6 +125,7 @@ export function commandIo(run: ShellRun, bridge: Bridge, gateway: Gateway, signa
     }),
     cwd: task.cwd,
     env: environmentOf(task),
+    functions: exportedFunctions(task),
     stdin: '',
     isPiped,
     readStdin,

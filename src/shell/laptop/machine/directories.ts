@@ -4,6 +4,7 @@ import { etcdFoldersIn } from '../../../sim/cluster/observe/etcd-files.ts';
 import { NETNS_DISK } from '../../../sim/k8s/client/pod-interfaces.ts';
 import { ALWAYS, CREATED_BY, ON_NODES } from '../../../sim/kernel/files/base-directories.ts';
 import { entriesOf } from '../../../sim/kernel/files/disk-files.ts';
+import { mountsOf } from '../../../sim/kernel/files/mounts.ts';
 import type { Host } from '../../../sim/kernel/state.ts';
 import { parameterPath } from '../../../sim/lib/linux/kernel-parameters.ts';
 import { baseName, isWithin } from '../../../sim/lib/paths.ts';
@@ -28,6 +29,7 @@ function permanentDirectories(host: Host): string[] {
 
 function* emptyDirectories(host: Host): Generator<string> {
   yield* permanentDirectories(host);
+  yield* mountsOf(host).keys();
   for (const disk of host.disks.keys()) yield* [disk, ...etcdFoldersIn(host, disk)];
 }
 

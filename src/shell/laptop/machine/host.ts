@@ -2,9 +2,11 @@
 
 import type { Signal } from '../../../sim/cluster/world.ts';
 import { loadAverages, machineCpuTime } from '../../../sim/kernel/cpu.ts';
+import { mountsOf } from '../../../sim/kernel/files/mounts.ts';
 import { hashText, mix } from '../../../sim/kernel/hash.ts';
 import { hostnameOf, hostOf } from '../../../sim/kernel/hosts.ts';
 import { limitExceeded } from '../../../sim/lib/limit.ts';
+import { isWithin, parentOf } from '../../../sim/lib/paths.ts';
 import { isCgroupPath, refuseCgroupChange } from '../../../sim/linux/cgroups/files.ts';
 import { MEMINFO, meminfoText, memoryOfHost } from '../../../sim/linux/cgroups/usage.ts';
 import { checkSignalFromHost } from '../../../sim/linux/container/container-processes.ts';
@@ -62,6 +64,13 @@ function machineHost(options: HostOptions): Host {
   const files = systemFiles(() => hostOf(state(), host), options.user);
   let draws = 0;
 
+  /** A machine's shell sees where a volume is mounted, but not the files in it. */
+  function checkMounts(directory: string): void {
+    for (const point of mountsOf(hostOf(state(), host)).keys())
+      if (isWithin(directory, point))
+        options.meetLimit("not simulated: the files of a mounted volume in a node's shell; use kubectl exec");
+  }
+
   function kill(process: string, signal: string): void {
     disk.flush();
     gateway.inject({ type: 'signal', process, signal: SIGNALS[signal.replace(/^SIG/, '')] ?? 'SIGTERM' });
@@ -78,6 +87,14 @@ function machineHost(options: HostOptions): Host {
       return hostnameOf(hostOf(state(), host));
     },
     ...disk,
+    listNames(path) {
+      checkMounts(path);
+      return disk.listNames(path);
+    },
+    isDirectory(path) {
+      checkMounts(parentOf(path));
+      return disk.isDirectory(path);
+    },
     readFile: (path) =>
       path === MEMINFO
         ? meminfoText(memoryOfHost(gateway.world.kernel.state.hosts.get(host)), disk.readFile)

@@ -345,14 +345,15 @@ export function createMachineShell(options: MachineOptions): MachineShell {
       stdout() {},
       stderr() {},
     }),
-    inherit(cwd, env) {
+    inherit(cwd, env, functions = new Map()) {
       if (hasUnreadLines(gateway, host))
         io.meetLimit('not simulated: reading more than plain export lines of ~/.bashrc; run source ~/.bashrc');
       const level = env === undefined ? 1 : (Number(env.get('SHLVL')) || 1) + 1;
       const own = { USER: user, LOGNAME: user, PWD: cwd, SHLVL: String(level) };
       for (const [name, value] of [...(env ?? []), ...bashrcExports(gateway, host), ...Object.entries(own)])
         task.vars.set(name, value);
-      Object.assign(task, { cwd, exported: new Set(task.vars.keys()) });
+      const exported = new Set([...task.vars.keys(), ...[...functions.keys()].map((name) => `${name}()`)]);
+      Object.assign(task, { cwd, exported, functions: new Map([...task.functions, ...functions]) });
     },
     actAsScript(path) {
       Object.assign(task, { name: path, outerCalls: [{ name: 'main', file: path, line: 0 }] });

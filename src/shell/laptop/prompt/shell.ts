@@ -248,7 +248,7 @@ export function createShell(outer: Gateway, options: ShellOptions = {}): Shell {
         const pod = place.kind === 'pod' ? place : undefined;
         const question = place.kind === 'question' ? place : undefined;
         const nested = place.kind === 'host' ? place.nested : undefined;
-        if (nested !== undefined) machine.inherit(nested.cwd, nested.env);
+        if (nested !== undefined) machine.inherit(nested.cwd, nested.env, nested.functions);
         terminals.push({ machine, pod, question, nested, leave, suspended: running });
         arrived();
       });

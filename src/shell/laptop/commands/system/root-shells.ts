@@ -23,7 +23,8 @@ export function openShell(io: CommandIo, { user, isLogin, keepsDirectory, keepsE
   const cwd = keepsDirectory ? io.cwd : '/root';
   if (io.isPiped) return io.runInPlace(`cd ${quote(cwd)} && bash`);
   if (!io.isInteractive || enter === undefined) return 0;
-  const nested = { isLogin, cwd, podIp: io.podIp, env: keepsEnvironment ? io.env : undefined };
+  const { podIp, env, functions } = io;
+  const nested = { isLogin, cwd, podIp, ...(keepsEnvironment && { env, functions }) };
   return io.gateway.waitOutside(enter({ kind: 'host', host: io.host, user, nested }));
 }
 
