@@ -33,6 +33,21 @@ beforeAll(async () => {
   await run(SET_UP, world);
 });
 
+it.each([
+  ['pg -- psql -U postgres', 'pg -- psql -U postgres -c "select pid from pg_stat_activity"'],
+  ['my -- mysql -px', 'my -- mysql -px -e "show processlist"'],
+  ['redis -- redis-cli', 'redis -- redis-cli client list'],
+])('tells that a list of clients lacks the prompt of %s', async (prompt, list) => {
+  const copy = world.fork();
+  expect(await run(`kubectl exec ${list}`, copy)).not.toContain('not simulated');
+  const shell = createShell(createGateway(copy));
+  await say(shell, `kubectl exec -it ${prompt}`);
+  expect(await run(`kubectl exec ${list}`, copy)).toContain(
+    'not simulated: counting a client that waits at its prompt',
+  );
+  await say(shell, 'exit');
+});
+
 describe('PostgreSQL', () => {
   const sleepers = (count: number, user: string) =>
     `for i in $(seq ${count}); do psql -U ${user} postgres -Atc "select pg_sleep(3), 4711" & done`;

@@ -12,6 +12,7 @@ import {
   heldCount,
   holdForPool,
   idsFrom,
+  UNCOUNTED_PROMPT,
 } from '../shared/databases/held-connections.ts';
 import type { Connection } from './connection.ts';
 import type { RedisReply, RedisStore } from './store.ts';
@@ -22,6 +23,8 @@ export interface RedisClients {
   readonly waiting: Map<CallId, readonly string[]>;
   nextId: number;
   rejected: number;
+  /** The clients that have opened a prompt. Absent until the first one. */
+  prompts?: Set<string>;
 }
 
 export const newClients = (): RedisClients => ({ holders: new Map(), waiting: new Map(), nextId: 3, rejected: 0 });
@@ -37,6 +40,21 @@ export function freeConnections({ settings, replication }: RedisStore, { holders
 /** A client, and its address. */
 export interface Caller extends Connection {
   readonly from: string;
+}
+
+/** Gives a notice if other clients at a prompt belong in the answer to this command, or might have left no connection for it. */
+export function tellOfPrompts(
+  store: RedisStore,
+  clients: RedisClients,
+  io: Io,
+  { prompt }: Caller,
+  command: readonly string[],
+): void {
+  if (prompt !== undefined) clients.prompts = (clients.prompts ?? new Set<string>()).add(prompt);
+  const others = (clients.prompts?.size ?? 0) - (prompt === undefined ? 0 : 1);
+  if (others === 0) return;
+  const isListing = /^(client (list|kill .*)|info( clients| all| everything| default)?)$/i.test(command.join(' '));
+  if (isListing || others >= freeConnections(store, clients, io)) io.meetLimit(UNCOUNTED_PROMPT);
 }
 
 function holderOf(

@@ -4,6 +4,8 @@ import { type Login, loginIn } from './users.ts';
 
 export interface Connection extends Login {
   readonly database?: number | undefined;
+  /** The process of a client at its prompt. */
+  readonly prompt?: string | undefined;
 }
 
 /** `AUTH` and `SELECT` change the connection if they succeed. */

@@ -70,6 +70,11 @@ function begin(me: ClientMemory, io: Io): void {
   }
   for (const command of me.commands.splice(0))
     for (let count = 0; count < Number(repeats); count++) me.commands.push(command);
+  if (me.isTyped) {
+    // It connects before it shows its prompt.
+    me.connection = { ...me.connection, prompt: io.self };
+    me.greetings.push(['PING']);
+  }
   sendNext(me, io);
 }
 
@@ -111,7 +116,7 @@ function onReply({ context: { me, io }, event: { tag, ok, body, error } }: Args<
   if (ok && tag !== undefined) me.connection = afterCommand(me.connection, tag.command, body);
   if (ok && tag?.isGreeting) {
     const [name, database] = tag.command;
-    if (body.k === 'error')
+    if (body.k === 'error' && name !== 'PING')
       print(me, io, 'stderr', `${name === 'SELECT' ? `SELECT ${database}` : name} failed: ${body.text}\n`);
     sendNext(me, io);
     return;

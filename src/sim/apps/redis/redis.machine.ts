@@ -24,6 +24,7 @@ import {
   type RedisClients,
   serveBlocked,
   TOO_MANY,
+  tellOfPrompts,
 } from './clients.ts';
 import { type Commands, databaseProblem, inDatabase, info, runRedis } from './commands.ts';
 import { afterCommand, type Connection } from './connection.ts';
@@ -168,11 +169,11 @@ function answerRequest(
   me: ServerMemory,
   io: Io,
   { call, fromIp }: EventOf<ServerEvent, 'REQUEST'>,
-  { redis, password = '', user, database }: Partial<RedisRequest>,
+  { redis, password = '', user, database, prompt }: Partial<RedisRequest>,
   forPool: number,
 ): void {
   const { store, clients } = me;
-  const caller = { from: fromIp, user, password, database };
+  const caller = { from: fromIp, user, password, database, prompt };
   if (redis === undefined) io.cancel(call, 'malformed HTTP response');
   else if (redis[0] === 'PSYNC' && refusalOf(store, caller, 'psync') === undefined)
     startFollower(store, io, loggerOf(io), call, fromIp);
@@ -216,6 +217,7 @@ function runCommand(me: ServerMemory, io: Io, typed: readonly string[], caller: 
   const { store, clients } = me;
   const command = originalCommand(store, typed);
   const [name = '', ...words] = command;
+  tellOfPrompts(store, clients, io, caller, command);
   const evict = (database: number, key: string) => runAndPropagate(store, io, database, ['del', key]);
   const refusal = refusalOf(store, caller, name.toLowerCase()) ?? makeRoom(store, name, evict);
   if (refusal !== undefined) return refusal;

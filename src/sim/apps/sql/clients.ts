@@ -7,7 +7,9 @@ import type { Value } from './parse/syntax.ts';
 import type { Session } from './session.ts';
 
 /** The held connections and that of this session, by their numbers. */
-export function clientsOf({ facts, id, user, from, database, nowMs, statement = '' }: Session) {
+export function clientsOf(session: Session) {
+  const { facts, id, user, from, database, nowMs, statement = '' } = session;
+  session.hasListedClients = true;
   const own = { id, user, from, database, sinceMs: nowMs, statement };
   return [...connectionsOf(facts.holders), own].sort((a, b) => a.id - b.id);
 }

@@ -51,6 +51,8 @@ export interface Session {
   persists?: readonly (readonly [name: string, value: string | undefined])[] | undefined;
   /** The server has yet to read its files again. */
   reloads?: boolean;
+  /** The current request has listed the server's clients. */
+  hasListedClients?: boolean;
 }
 
 export function isInTransaction(session: Session): boolean {

@@ -19,6 +19,9 @@ export interface Holder {
   hasLost?: boolean;
 }
 
+/** A client at its prompt keeps no call open, so its server does not learn when it leaves. */
+export const UNCOUNTED_PROMPT = 'not simulated: counting a client that waits at its prompt, in case one is still open';
+
 export type Holders = Map<CallId, Holder>;
 
 /** Asks for idle connections. The server streams how many the call holds, or replies with its refusal. */

@@ -10,7 +10,15 @@ import { type Replicate, runStatement } from '../../sql/run.ts';
 import { isInTransaction, type ServerFacts, type Session } from '../../sql/session.ts';
 import { CONNECTION_LIMIT, mergeStores, type Store, type User } from '../../sql/store.ts';
 import { saveStore } from './data-files.ts';
-import { dropEnded, heldCount, holdForPool, idsFrom, isPooled, isPoolRequest } from './held-connections.ts';
+import {
+  dropEnded,
+  heldCount,
+  holdForPool,
+  idsFrom,
+  isPooled,
+  isPoolRequest,
+  UNCOUNTED_PROMPT,
+} from './held-connections.ts';
 import type { DatabaseReply, DatabaseRequest, RequestFields, StatementAnswer } from './protocol.ts';
 
 export interface DatabaseServer {
@@ -74,8 +82,20 @@ export function runAll(
   const isAdmin = isSuperuser(session);
   // Closing the connection rolls back an open transaction.
   server.connections.delete(id);
+  if (missesPrompts(server, session)) io.meetLimit(UNCOUNTED_PROMPT);
+  delete session.hasListedClients;
   if (keepsConnection) keepConnection(server, session);
   return { k: 'answers', version: server.facts.version, connection: id, database, isSuperuser: isAdmin, answers };
+}
+
+/** Whether the other clients at a prompt belong in a list that this session has read, or might have left no connection for it. */
+function missesPrompts(server: DatabaseServer, { user, account, hasListedClients }: Session): boolean {
+  const { connections, facts, store } = server;
+  if (connections.size === 0) return false;
+  const reserved = Number(facts.settings.get('superuser_reserved_connections') ?? 0);
+  const free = Number(facts.settings.get('max_connections')) - reserved - heldCount(facts.holders);
+  const ofUser = [...connections.values()].filter((other) => other.user === user).length;
+  return hasListedClients === true || connections.size >= free || ofUser >= freeFor(server, store.users.get(account));
 }
 
 /** Outside of a transaction, a session sees the changes committed by others. */
