@@ -14,6 +14,7 @@ import type { Call, KernelState, Process } from '../kernel/state.ts';
 import { copyTrace, createTrace, snapshotTrace, type Trace } from '../kernel/trace.ts';
 import { handshake } from '../lib/certificates/certificate.ts';
 import type { Us } from '../lib/units.ts';
+import { uncheckedPort, uncheckedRead } from '../linux/containerd/unenforced.ts';
 import { installEtcdMembers } from './bootstrap/etcd-members.ts';
 import { installCopy } from './copy/install.ts';
 import { type ActiveFault, activeFaults } from './faults/active-faults.ts';
@@ -321,6 +322,8 @@ function createWorldFrom(
     examine: examineSocket,
     keepOpen: keepSocketOpen,
     hasMusl,
+    uncheckedRead,
+    uncheckedPort,
     isRecorded: ({ program }) => isUserOrApplication(program),
     handshake,
     published: registryIn(spec),

@@ -30,7 +30,7 @@ import { createQueue, type KernelEvent, peek, pop, push, type QueueRow } from '.
 import { nextFloat, randomStream } from './random.ts';
 import { createRecorder, type Recorder, recordOf } from './recorder.ts';
 import { type Chart, chartOf, dispatch, type Timers } from './run-machine.ts';
-import type { Call, Host, KernelState, LargestMessages, LogLine, Passage, Process, Socket } from './state.ts';
+import type { Call, FileNode, Host, KernelState, LargestMessages, LogLine, Passage, Process, Socket } from './state.ts';
 import { createTrace, NO_NOTES, record, type Trace } from './trace.ts';
 
 /** An executable: a statechart and the initial memory of its processes. */
@@ -122,6 +122,10 @@ export interface KernelHooks {
   isRecorded?(process: Process): boolean;
   /** Whether it resolves names as musl does. Default: as glibc does. */
   hasMusl?(process: Process): boolean;
+  /** The limit of the simulator, if Linux would not let the process read this file. */
+  uncheckedRead?(process: Process, path: string, node: FileNode): string | undefined;
+  /** The limit of the simulator, if Linux would not let the process listen on this port. */
+  uncheckedPort?(process: Process, port: number): string | undefined;
   /** Checks a TLS handshake; an error text as the client would print it, or undefined. Wall clocks in epoch ms. */
   handshake?(
     client: ClientTls,
@@ -454,7 +458,11 @@ export function createKernel(
     takeInput: (call, to) => kernel.calls.takeInput(running(), call, to ?? 'own'),
     cancel: (call, error) => kernel.calls.cancel(running(), call, error),
     isOpen: (call) => kernel.calls.isOpen(running(), call),
-    listen: (port, options) => kernel.calls.listen(running(), port, options ?? {}),
+    listen: (port, options) => {
+      const limit = kernel.hooks.uncheckedPort?.(running(), port);
+      if (limit !== undefined) io.meetLimit(limit);
+      return kernel.calls.listen(running(), port, options ?? {});
+    },
     answerArp: (ip, isOn) => {
       const { arp } = state.network;
       const others = (arp.get(ip) ?? []).filter((process) => process !== running() && !process.hasEnded);

@@ -188,7 +188,11 @@ export function createFiles(kernel: Kernel): Files {
         return hostOf(state, process.host).files.get(path)?.content;
       const found = locate(process, path);
       if (found === undefined) return undefined;
-      return 'host' in found ? found.host.files.get(found.path)?.content : found.data;
+      if (!('host' in found)) return found.data;
+      const node = process.mounts && found.host.nodes.get(found.path);
+      const limit = node?.kind === 'file' ? kernel.hooks.uncheckedRead?.(process, path, node) : undefined;
+      if (limit !== undefined) meetLimit(state, process, limit);
+      return found.host.files.get(found.path)?.content;
     },
     write(process, path, content, size) {
       const found = locate(process, path);
@@ -280,6 +284,7 @@ export function createFiles(kernel: Kernel): Files {
         for (const entry of entriesOf(found.host.files, found.path)) names.add(baseName(entry));
         for (const node of nodesBelow(found.host, found.path))
           if (found.host.nodes.get(node)?.kind !== 'removed') add(node, found.path);
+        for (const point of mountsOf(found.host).keys()) add(point, found.path);
       } else for (const file of files.list(process, path)) add(file, path);
       for (const mount of process.mounts ?? []) add(mount.path, path);
       return [...names].sort();
@@ -297,6 +302,7 @@ export function createFiles(kernel: Kernel): Files {
       if (!('host' in found)) return files.list(process, path).length > 0;
       if (entriesOf(found.host.files, found.path).size > 0) return true;
       for (const disk of found.host.disks.keys()) if (isWithin(disk, found.path)) return true;
+      for (const point of mountsOf(found.host).keys()) if (isWithin(point, found.path)) return true;
       return false;
     },
     modifiedMs(process, path) {
