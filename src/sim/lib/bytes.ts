@@ -158,6 +158,11 @@ export function textOfByte(byte: number): string {
   return String.fromCharCode(byte < 0x80 ? byte : ESCAPE + byte);
 }
 
+/** The text with each of its bytes as a character. */
+export function splitBytes(text: string): string {
+  return BEYOND_ASCII.test(text) ? Array.from(bytesOf(text), textOfByte).join('') : text;
+}
+
 /** Decodes again after single bytes were joined, because together they may be valid UTF-8. */
 export function joinedBytes(text: string): string {
   return /[\udc80-\udcff]/u.test(text) ? textOf(bytesOf(text)) : text;

@@ -1,6 +1,6 @@
 /** The operators of parameter expansion that make a text from one value: `${x:1:2}`, `${x#a}`, `${x/a/b}`, `${x^^}`, `${x@Q}`. */
 
-import { byteLength, bytesOf, joinedBytes, sliceBytes, textOfByte } from '../../lib/bytes.ts';
+import { byteLength, joinedBytes, sliceBytes, splitBytes } from '../../lib/bytes.ts';
 import { decodedPrompt } from '../interactive/prompt.ts';
 import { promptWord } from '../parse/parsed-word.ts';
 import type { ParameterOperation, WordNode } from '../parse/tree.ts';
@@ -75,11 +75,10 @@ function withPattern(
   inCharacters: boolean,
   change: (value: string, pattern: string) => string,
 ): Change {
-  const asBytes = (text: string) => Array.from(bytesOf(text), textOfByte).join('');
   return (value) =>
     inCharacters || byteLength(value) === value.length
       ? change(value, pattern)
-      : joinedBytes(change(asBytes(value), asBytes(pattern)));
+      : joinedBytes(change(splitBytes(value), splitBytes(pattern)));
 }
 
 function replacement(expansion: Expansion, operation: Operation<'PatternReplacement'>): Change {

@@ -19,7 +19,7 @@ import { KubectlError, RawExit } from '../errors.ts';
 /** @returns the objects, or why the text has something else. @throws KubectlError if it is no YAML that can become JSON */
 export function manifestsIn(content: string, file: string): JsonObject[] | string {
   if (content.length > MAX_YAML_BYTES) throw new RawExit(`${YAML_TOO_LARGE}; split ${file}`, 64);
-  const { documents, error } = splitYamlDocuments(withoutByteOrderMark(content).replace(/\p{Cs}/gu, '\uFFFD'));
+  const { documents, error } = splitYamlDocuments(withoutByteOrderMark(content));
   if (error !== undefined) return error;
   // A block scalar at the end of a file without a last line break gets none.
   const asWritten = (each: string, index: number) =>
@@ -32,6 +32,10 @@ export function manifestsIn(content: string, file: string): JsonObject[] | strin
 
 function documentOf(document: string, file: string): unknown {
   try {
+    // A byte that is not UTF-8 is a lone surrogate. Only some bytes can begin a character.
+    const [byte] = /\p{Cs}/u.exec(document) ?? [];
+    if (byte !== undefined)
+      throw new YamlError(`invalid ${byte >= '\udcc0' && byte < '\udcf8' ? 'trailing' : 'leading'} UTF-8 octet`, 0);
     const tree = readYaml(document);
     const { errors } = decodeTyped(tree, YAML_ANY, 'v3');
     if (errors.length > 0) throw new KubectlError(`map[string]interface {}(nil): yaml: ${unmarshalErrors(errors)}`);

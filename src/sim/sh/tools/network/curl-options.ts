@@ -12,6 +12,7 @@ import { fail, notSimulated, type OptionTable, readOptions, type ToolOptions } f
 import { MAX_SECONDS, rootsOf, withHeaders } from './fetching.ts';
 import type { FetchLimits } from './http-client.ts';
 import { fileNameOf, otherScheme, parseUrl, type Url } from './http-messages.ts';
+import { absentProxy } from './proxy-variables.ts';
 
 export interface Transfer {
   readonly text: string;
@@ -41,16 +42,16 @@ const HELP = "curl: try 'curl --help' or 'curl --manual' for more information";
 const NOT_SIMULATED =
   /^--(abstract|alt-svc|anyauth|append|aws|ca-native|capath|cert-|ciphers|config|connect-to|continue|create-file|crl|curves|digest|disa|dns-|doh-|engine|etag|expand-|expect100|fail-early|form|ftp-|happy|haproxy|hsts|http\d|ignore|ipv6|junk|keepalive|key-type|libcurl|limit|list|local|location-|mail|manual|max-filesize|negotiate|netrc|next|no-|ntlm|parallel|pass|pinned|post30|preproxy|proto|proxy|quote|range|rate|raw|remote-|remove|request-target|retry-max|sasl|skip|socks|speed|ssl|stderr|styled|tcp-|time-cond|tls|tr-enc|trace|unix|compressed-|delegation|ech|egd|false-start|hostpub|ip-tos|ipfs|krb|login-|metalink|mptcp|pubkey|random-file|service-name|suppress|telnet|tftp|use-ascii|vlan|help|url-query|variable|xattr)/;
 
-/** The options in the last row have no effect here: there are no buffers, proxies or progress meters, and one version of TLS. */
+/** The options in the last row have no effect here: there are no buffers or progress meters, and one version of TLS. */
 export const CURL_OPTIONS: OptionTable = {
   letters: 'sSfIiLkvGOV4gN#qo:w:m:X:d:H:A:u:b:c:e:E:D:T:',
   long: {
     silent: 's', 'show-error': 'S', verbose: 'v', version: 'V', fail: 'f', 'fail-with-body': '', head: 'I', include: 'i', 'show-headers': 'i', 'dump-header': 'D', 'write-out': 'w',
-    output: 'o', 'remote-name': 'O', 'output-dir': '=', 'create-dirs': '', url: '=', location: 'L', 'max-redirs': '=', resolve: '=', interface: '=',
+    output: 'o', 'remote-name': 'O', 'output-dir': '=', 'create-dirs': '', url: '=', location: 'L', 'max-redirs': '=', resolve: '=', interface: '=', noproxy: '=',
     request: 'X', get: 'G', data: 'd', 'data-ascii': 'd', 'data-raw': '=', 'data-binary': '=', 'data-urlencode': '=', json: '=', 'upload-file': 'T',
     header: 'H', 'user-agent': 'A', user: 'u', 'oauth2-bearer': '=', referer: 'e', cookie: 'b', 'cookie-jar': 'c', insecure: 'k', cacert: '=', cert: 'E', key: '=',
     'max-time': 'm', 'connect-timeout': '=', retry: '=', 'retry-delay': '=', 'retry-connrefused': '', 'retry-all-errors': '',
-    ipv4: '4', globoff: 'g', 'no-buffer': 'N', 'progress-bar': '#', 'no-progress-meter': '', compressed: '', noproxy: '=', basic: '', 'path-as-is': '', 'no-keepalive': '', 'http1.1': '', http2: '', 'tlsv1.2': '', 'tlsv1.3': '',
+    ipv4: '4', globoff: 'g', 'no-buffer': 'N', 'progress-bar': '#', 'no-progress-meter': '', compressed: '', basic: '', 'path-as-is': '', 'no-keepalive': '', 'http1.1': '', http2: '', 'tlsv1.2': '', 'tlsv1.3': '',
   },
   others: 'JFxCKPQrRtUyYz012356jlnpBMZah:',
   status: 2,
@@ -99,6 +100,8 @@ export function transfersOf(run: ShellRun, options: ToolOptions): Transfer[] | n
     const text = query === undefined ? base : `${base}${base.includes('?') ? '&' : '?'}${query}`;
     const url = parseUrl(text);
     if (url === undefined) return curlError(run, quiet, urlProblem(text));
+    const proxy = absentProxy(run, 'curl', url, options.get('noproxy'));
+    if (proxy !== undefined) return notSimulated(run, proxy);
     const output = options.all('o')[i] ?? (options.has('O') ? fileNameOf(url) || 'curl_response' : '-');
     const problem = url.secure ? certificateProblem(run, options) : undefined;
     if (problem !== undefined) return curlError(run, quiet, problem);

@@ -29,6 +29,7 @@ import {
   type Url,
   urlOf,
 } from './http-messages.ts';
+import { absentProxy } from './proxy-variables.ts';
 
 interface Wget {
   /** The first one is in progress. */
@@ -165,6 +166,8 @@ function downloadsOf(run: ShellRun, options: ToolOptions): Wget['downloads'] | n
     const url = parseUrl(text);
     if (url === undefined)
       return fail(run, `${text}: ${otherScheme(text) ? 'Unsupported scheme' : 'Invalid host name'}.`);
+    const proxy = options.has('no-proxy') ? undefined : absentProxy(run, 'wget', url);
+    if (proxy !== undefined) return notSimulated(run, proxy);
     const user = options.has('user') ? `${options.get('user')}:${options.get('password') ?? ''}` : url.user;
     const usual = {
       Host: url.host,

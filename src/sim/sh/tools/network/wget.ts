@@ -7,11 +7,12 @@ import { stat } from '../../files.ts';
 import { write, writeText } from '../../streams.ts';
 import type { ShellRun } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
-import { fail, type OptionTable, readOptions, usage } from '../options.ts';
+import { fail, notSimulated, type OptionTable, readOptions, usage } from '../options.ts';
 import { alpineWgetProblem } from '../tls-problems.ts';
 import { beginFetch, millisecondsOf, noteInternet, outcomeOf, rootsOf, withHeaders } from './fetching.ts';
 import type { Fetch } from './http-client.ts';
 import { type FetchFailure, fileNameOf, type HttpAnswer, headOf, parseUrl, redirectOf } from './http-messages.ts';
+import { absentProxy } from './proxy-variables.ts';
 
 interface Download extends Fetch {
   /** Alpine's has a TLS helper, which checks certificates. */
@@ -47,6 +48,8 @@ export const busyboxWget: Tool<Download> = {
     const url = parseUrl(target);
     if (url === undefined)
       return fail(run, /:[^/\d]*$/.test(target) ? "wget: bad port ''" : `wget: bad address '${target}'`);
+    const proxy = options.get('Y') === 'off' ? undefined : absentProxy(run, 'busybox', url);
+    if (proxy !== undefined) return notSimulated(run, proxy);
     const directory = options.has('P') ? `${options.get('P')}/` : '';
     const output = options.get('O') ?? directory + (fileNameOf(url) || 'index.html');
     const body = options.get('p');

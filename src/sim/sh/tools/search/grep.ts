@@ -6,6 +6,7 @@ import type { ShellRun } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
 import { filter } from '../filter.ts';
 import { type GrepState, readSearch } from './grep-options.ts';
+import { checkLocale } from './locale.ts';
 import { type Matcher, matcherOf } from './matcher.ts';
 
 export const grep: Tool = filter<GrepState>({
@@ -63,7 +64,9 @@ function isFinished({ flags, count, most, left, isBinary }: GrepState): boolean 
 
 function search(run: ShellRun, state: GrepState, lines: readonly string[], file: string): boolean {
   const { flags, most, before } = state;
-  const matcher = matcherOf(state.pattern, state.regexFlags ?? (flags.includes('i') ? 'is' : 's'));
+  const pattern = [state.pattern, state.regexFlags ?? (flags.includes('i') ? 'is' : 's')] as const;
+  const matcher = matcherOf(...pattern);
+  const use = flags.includes('o') ? 'parts' : 'line';
   const isInverted = flags.includes('v');
   const isPrinted = !/[clLq]/.test(flags);
   const countsBytes = flags.includes('b');
@@ -72,6 +75,7 @@ function search(run: ShellRun, state: GrepState, lines: readonly string[], file:
   for (const line of lines) {
     if (isOver) break;
     state.at++;
+    checkLocale(run, pattern, line, use);
     if (state.count < most && matcher.test(line) !== isInverted) {
       state.count++;
       state.hasMatched = true;

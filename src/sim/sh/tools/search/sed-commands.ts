@@ -3,6 +3,7 @@ import { bytesOf } from '../../../lib/bytes.ts';
 import { readText } from '../../files.ts';
 import { checkAllocation } from '../../memory.ts';
 import { ShellError, type ShellRun, type Wait } from '../../task.ts';
+import { checkLocale } from './locale.ts';
 import { type Matcher, matcherOf } from './matcher.ts';
 import { endOfLine, hasLine, put, putInFile, putPattern, type SedState, takeLine } from './sed-files.ts';
 import type { Address, Pattern, ReplacementPart, SedCommand, Substitution } from './sed-script.ts';
@@ -38,12 +39,13 @@ export function execute(run: ShellRun, state: SedState, command: SedCommand): Wa
   return undefined;
 }
 
-function matcherFor(state: SedState, pattern: Pattern): Matcher {
+function matcherFor(run: ShellRun, state: SedState, pattern: Pattern, use: 'line' | 'parts'): Matcher {
   state.lastPattern = pattern ?? state.lastPattern;
   if (state.lastPattern === undefined)
     throw new ShellError(
       state.isGnu ? '-e expression #1, char 0: no previous regular expression' : 'no previous regexp',
     );
+  checkLocale(run, state.lastPattern, state.pattern, use);
   return matcherOf(...state.lastPattern);
 }
 
@@ -58,7 +60,7 @@ function selects(run: ShellRun, state: SedState, address: Address): boolean | Wa
     case 'step':
       return state.number >= address.first && (state.number - address.first) % address.step === 0;
     case 'regex':
-      return matcherFor(state, address.pattern).test(state.pattern);
+      return matcherFor(run, state, address.pattern, 'line').test(state.pattern);
     default:
       return false;
   }
@@ -94,8 +96,8 @@ function lastLineOf(to: Address, first: number): number | undefined {
 type Action = (state: SedState, command: SedCommand, run: ShellRun, hasNext: boolean) => unknown;
 
 const ACTIONS: Readonly<Record<string, Action>> = {
-  s(state, { substitution, text }) {
-    if (substitution === undefined || !substitute(state, substitution)) return;
+  s(state, { substitution, text }, run) {
+    if (substitution === undefined || !substitute(run, state, substitution)) return;
     state.hasReplaced = true;
     if (substitution.prints) putPattern(state);
     if (text !== '') putInFile(state, text, state.pattern + endOfLine(state));
@@ -180,9 +182,9 @@ function branch(state: SedState, { name, target }: SedCommand): void {
   state.hasReplaced = false;
 }
 
-function substitute(state: SedState, { pattern, parts, first, isGlobal }: Substitution): boolean {
+function substitute(run: ShellRun, state: SedState, { pattern, parts, first, isGlobal }: Substitution): boolean {
   const most = isGlobal ? Number.POSITIVE_INFINITY : first;
-  const result = matcherFor(state, pattern).replace(state.pattern, most, (found, count) =>
+  const result = matcherFor(run, state, pattern, 'parts').replace(state.pattern, most, (found, count) =>
     count < first ? undefined : expandReplacement(parts, found),
   );
   state.pattern = result ?? state.pattern;

@@ -1,5 +1,6 @@
 /** `wc` */
 import { byteLength } from '../../../lib/bytes.ts';
+import { hasUtf8Locale } from '../../expansion/variables.ts';
 import { fileSize, stat } from '../../files.ts';
 import { write } from '../../streams.ts';
 import type { ShellRun } from '../../task.ts';
@@ -41,12 +42,13 @@ export const wc = filter<Counts>({
     state.inWord = false;
     state.line = 0;
   },
-  piece(_run, state, text) {
+  piece(run, state, text) {
     const { counts, shown } = state;
     for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) counts[0]!++;
     if (shown.includes('w')) countWords(state, text);
     counts[2]! += byteLength(text);
-    if (shown.includes('m')) counts[3]! += [...text].length;
+    if (shown.includes('m'))
+      counts[3]! += hasCoreutils(run) && !hasUtf8Locale(run.task) ? byteLength(text) : [...text].length;
     if (shown.includes('L'))
       for (const char of text) {
         state.line = char === '\n' || char === '\r' ? 0 : char === '\t' ? (state.line | 7) + 1 : state.line + 1;
