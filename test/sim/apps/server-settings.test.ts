@@ -93,6 +93,11 @@ describe('PostgreSQL', () => {
     expect(log()).toContain('not simulated: the setting statement_timeout of PostgreSQL');
   });
 
+  it('keeps a user with NOLOGIN out, and creates a superuser', () => {
+    const script = `psql -qc 'create user ana nologin'; psql -U ana postgres -c ''; createuser -s bo; psql -U bo postgres -c 'create database own'`;
+    expect(postgres().sh(script).map(reason)).toEqual(['role "ana" is not permitted to log in', 'CREATE DATABASE']);
+  });
+
   it('dumps a sequence with its own value', () => {
     const script = `psql -qc 'create table t (id serial, n int); insert into t (n) values (1), (2); delete from t'; pg_dump | grep setval`;
     expect(postgres().sh(script)).toEqual(["SELECT pg_catalog.setval('public.t_id_seq', 2, true);"]);
@@ -107,6 +112,23 @@ it('MySQL follows the limit of a user, and refuses what needs TLS or a binary lo
     "User 'ana' has exceeded the 'max_user_connections' resource (current value: 1)",
     'not simulated: TLS, with --ssl-mode=VERIFY_CA',
     'not simulated: a change of the data of a running replica',
+  ]);
+});
+
+it('MySQL refuses an account that it cannot restrict, a change of a running replica, and its binary logs', () => {
+  const { sh } = started('mysql:8.4', [], { MYSQL_ROOT_PASSWORD: 'x' }, 25);
+  const script = `printf '[client]\\npassword=x\\n' > /tmp/own; sql() { mysql --defaults-extra-file=/tmp/own -fNe "$1"; }
+    sql "create user a identified by 'x' password expire; create user b failed_login_attempts 1; create user c account unlock"
+    sql "start replica; change master to master_host='10.9.9.9'; start replica; reset master; change master to master_host='x'"
+    sql "show status like 'Uptime'" | grep -c '\\s[0-9][0-9]\\?$'; (mysql --ssl-ca=x); ls /var/lib/mysql/binlog*`;
+  expect(sh(script).map((line) => line.replace(/ \(.*?: |;.*/g, ' ').trim())).toEqual([
+    'ERROR 1235 not simulated: PASSWORD EXPIRE for a user',
+    'ERROR 1235 not simulated: FAILED_LOGIN_ATTEMPTS for a user',
+    'ERROR 1200 The server is not configured as replica',
+    'ERROR 3021 This operation cannot be performed with a running replica io thread',
+    '1',
+    'not simulated: the option --ssl-ca=x of mysql',
+    'not simulated: /var/lib/mysql/binlog*',
   ]);
 });
 

@@ -104,3 +104,19 @@ it.each([
 ] as const)('%s says that it does not simulate %s', (dialect, statement, what) => {
   expect(ask(newSession(dialect), statement).err).toContain(`not simulated: ${what}`);
 });
+
+it.each([
+  ['mysql', "SET time_zone = '+00:00'", undefined],
+  ['mysql', 'LOCK TABLES t WRITE', undefined],
+  ['mysql', "SHOW STATUS LIKE 'Uptime'", undefined],
+  ['mysql', 'SET autocommit = 0', 'autocommit'],
+  ['mysql', 'FLUSH TABLES WITH READ LOCK', 'a lock for reading'],
+  ['mysql', "SHOW STATUS LIKE 'Com_select'", 'incomplete'],
+  ['postgres', 'BEGIN READ ONLY', 'read-only'],
+  ['postgres', "ALTER ROLE postgres SET timezone TO 'Asia/Tokyo'", 'own settings'],
+] as const)('%s runs %s, with a notice of %s', (dialect, statement, what) => {
+  const notices: string[] = [];
+  const note = (text: string) => notices.push(text);
+  runStatement(newSession(dialect), statement, () => {}, note);
+  expect(notices).toEqual(what === undefined ? [] : [expect.stringContaining(what)]);
+});

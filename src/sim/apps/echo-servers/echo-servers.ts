@@ -11,6 +11,7 @@ import {
   headersOf,
   hostOf,
   httpCallOf,
+  httpError,
   responseOf,
   serveRoutes,
 } from '../shared/go-http.ts';
@@ -36,6 +37,8 @@ export const jmallocEcho: Server = {
 
 function answerJmalloc({ me, io }: ServerRun, { request, remote }: HttpCall): HandlerResponse {
   const { env } = me;
+  if (request.path === '/.ws' || /^websocket$/i.test(headerOf(request, 'Upgrade') ?? ''))
+    return httpError('not simulated: WebSockets', 501);
   const headers = headersOf(request).map(([name, value]) => `${name}: ${value}\n`);
   if (!isProbe(request)) {
     const isLong = env['LOG_HTTP_BODY'] || env['LOG_HTTP_HEADERS'];

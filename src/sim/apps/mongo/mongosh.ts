@@ -107,6 +107,8 @@ export const mongosh: ContainerTool<State> = {
     }
     const isFile = (word: string) => /\.(js|mongodb)$/.test(word);
     const address = options.rest.find((word) => !isFile(word)) ?? '';
+    const [, setting] = /[?&]((?:tls|ssl)=true|replicaSet=)/i.exec(address) ?? [];
+    if (setting !== undefined) return notSimulated(run, `${setting.split('=')[0]} in the address of a server`);
     const files = [...allOf(options, 'file'), ...options.rest.filter(isFile)];
     const texts = files.map((file) => readText(run, file));
     const missing = texts.indexOf(undefined);

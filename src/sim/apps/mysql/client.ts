@@ -4,7 +4,7 @@ import type { ContainerRun, ContainerTool } from '../../linux/container/containe
 import { hasTerminal, read, write } from '../../sh/streams.ts';
 import type { Wait } from '../../sh/task.ts';
 import { INPUT } from '../../sh/tool.ts';
-import { fail } from '../../sh/tools/options.ts';
+import { fail, notSimulated } from '../../sh/tools/options.ts';
 import { hasOption, optionOf } from '../shared/databases/client-options.ts';
 import type { Question } from '../shared/databases/question.ts';
 import { newPrompt, type Prompt, typedLine, typedPassword } from '../shared/databases/typed-lines.ts';
@@ -42,14 +42,7 @@ export const mysql: ContainerTool<State> = {
   start(run, args, name) {
     const options = readMysqlOptions(args, NAMES, ['execute', 'database']);
     const isMaria = isMariadb(name, run);
-    if (options.unknown !== undefined)
-      return fail(
-        run,
-        isMaria
-          ? `${name}: unknown option '${options.unknown}'`
-          : `${name}: [ERROR] unknown option '${options.unknown}'.`,
-        2,
-      );
+    if (options.unknown !== undefined) return notSimulated(run, `the option ${options.unknown} of ${name}`);
     if (hasOption(options, 'version')) {
       write(run, versionText(run, name, isMaria));
       return 0;

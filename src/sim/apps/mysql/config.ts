@@ -4,7 +4,7 @@ import { writeData } from '../shared/databases/data-files.ts';
 import type { DatabaseServer } from '../shared/databases/server.ts';
 import type { ServerRun } from '../shared/server.ts';
 import type { Session } from '../sql/session.ts';
-import { mysqlLimit } from '../sql/settings.ts';
+import { changesResults, mysqlLimit } from '../sql/settings.ts';
 import { CONFIG_FILES, optionParts, optionsIn } from './my-cnf.ts';
 
 const SECTIONS = /^(mysqld|server|mariadb|mariadbd)(-[\d.]+)?$/;
@@ -26,6 +26,7 @@ export function mysqlConfig(run: ServerRun<DatabaseServer & { readonly isMaria: 
     const [name, value] = optionParts(option);
     const problem = set(state, name, value, option);
     if (problem !== undefined) return problem;
+    if (changesResults(name, value)) run.io.meetLimit(`not simulated: the effect of ${name}`);
   }
   state.directory = state.facts.settings.get('datadir')?.replace(/(.)\/+$/, '$1') ?? state.directory;
   for (const [name, value] of Object.entries(persisted(run))) set(state, name, value, name);

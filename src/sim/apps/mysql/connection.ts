@@ -3,6 +3,7 @@ import { TCP_CONNECT_TIMEOUT_MS } from '../../kernel/network/network.ts';
 import type { ContainerRun } from '../../linux/container/container-run.ts';
 import { readText } from '../../sh/files.ts';
 import {
+  allOf,
   type ClientOptions,
   type ClientOptionTable,
   hasOption,
@@ -16,11 +17,23 @@ import { CONFIG_FILES, optionParts, optionsIn } from './my-cnf.ts';
 const NAMES: Readonly<Record<string, string>> = {
   h: 'host', host: 'host', P: 'port', port: 'port', u: 'user', user: 'user', p: 'password', password: 'password', S: 'socket', socket: 'socket',
   protocol: 'protocol', 'connect-timeout': 'timeout', connect_timeout: 'timeout', V: 'version', version: 'version', v: 'verbose', verbose: 'verbose',
-  C: 'ignored', 'ssl-mode': 'tls mode', ssl: 'ignored', 'skip-ssl': 'no tls', 'skip-ssl-verify-server-cert': 'ignored', 'no-defaults': 'ignored',
-  'defaults-file': 'value ignored', 'defaults-extra-file': 'value ignored', 'default-character-set': 'value ignored', 'get-server-public-key': 'ignored',
+  C: 'ignored', 'ssl-mode': 'tls mode', ssl: 'ignored', 'skip-ssl': 'no tls', 'skip-ssl-verify-server-cert': 'ignored', 'no-defaults': 'no defaults',
+  'defaults-file': 'only file', 'defaults-extra-file': 'extra file', 'default-character-set': 'value ignored', 'get-server-public-key': 'ignored',
 }; // biome-ignore format: a table
 
-const WITH_VALUE = ['host', 'port', 'user', 'password', 'socket', 'protocol', 'timeout', 'tls mode', 'value ignored'];
+const WITH_VALUE = [
+  'host',
+  'port',
+  'user',
+  'password',
+  'socket',
+  'protocol',
+  'timeout',
+  'tls mode',
+  'only file',
+  'extra file',
+  'value ignored',
+];
 
 export function readMysqlOptions(
   args: readonly string[],
@@ -40,11 +53,12 @@ export function isMariadb(name: string, { task }: ContainerRun): boolean {
 }
 
 /** An option from the client sections of `my.cnf`. */
-function configuredOption(run: ContainerRun, name: string): string | undefined {
+function configuredOption(run: ContainerRun, options: ClientOptions, name: string): string | undefined {
+  if (hasOption(options, 'no defaults')) return undefined;
   const home = run.task.vars.get('HOME') ?? '/root';
-  const lines = [...CONFIG_FILES, `${home}/.my.cnf`].flatMap((path) =>
-    optionsIn(readText(run, path) ?? '', /^(client|mysql)$/),
-  );
+  const only = allOf(options, 'only file');
+  const files = only.length > 0 ? only : [...CONFIG_FILES, ...allOf(options, 'extra file'), `${home}/.my.cnf`];
+  const lines = files.flatMap((path) => optionsIn(readText(run, path) ?? '', /^(client|mysql)$/));
   return lines.map(optionParts).findLast(([known]) => known === name)?.[1];
 }
 
@@ -56,14 +70,14 @@ export interface MysqlRequestFields extends RequestFields {
 
 export function sendToMysql(run: ContainerRun, options: ClientOptions, asking: MysqlRequestFields): Question {
   const { io, task } = run;
-  const given = (name: string) => optionOf(options, name) ?? configuredOption(run, name);
+  const given = (name: string) => optionOf(options, name) ?? configuredOption(run, options, name);
   const { password, database, connection = 0, stays = false, isForced = false, statements } = asking;
   const host = given('host') ?? task.vars.get('MYSQL_HOST') ?? '';
   const isSocket = (host === '' || host === 'localhost') && optionOf(options, 'protocol')?.toLowerCase() !== 'tcp';
   const seconds =
     optionOf(options, 'timeout') ??
-    configuredOption(run, 'connect-timeout') ??
-    configuredOption(run, 'connect_timeout') ??
+    configuredOption(run, options, 'connect-timeout') ??
+    configuredOption(run, options, 'connect_timeout') ??
     '0';
   const question = {
     tag: task.pid,

@@ -1,7 +1,7 @@
 /** `mysqldump`: prints SQL statements that recreate the data. */
 import type { ContainerTool } from '../../linux/container/container-run.ts';
 import { write } from '../../sh/streams.ts';
-import { fail } from '../../sh/tools/options.ts';
+import { fail, notSimulated } from '../../sh/tools/options.ts';
 import { type ClientOptions, hasOption } from '../shared/databases/client-options.ts';
 import type { StatementAnswer } from '../shared/databases/protocol.ts';
 import type { Question } from '../shared/databases/question.ts';
@@ -32,7 +32,7 @@ const SYSTEM_DATABASES = /^(information_schema|performance_schema|mysql|sys)$/;
 export const mysqldump: ContainerTool<State> = {
   start(run, args, name) {
     const options = readMysqlOptions(args, NAMES, ['file']);
-    if (options.unknown !== undefined) return fail(run, `${name}: [ERROR] unknown option '${options.unknown}'.`, 2);
+    if (options.unknown !== undefined) return notSimulated(run, `the option ${options.unknown} of ${name}`);
     if (hasOption(options, 'file')) return fail(run, `not simulated: ${name} --result-file`, 64);
     const isAll = hasOption(options, 'all');
     const [database = '', ...tables] = options.rest;

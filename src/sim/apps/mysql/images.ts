@@ -54,6 +54,7 @@ export const mysqlImages = (): Images => ({
     cmd: ['mysqld'],
     env: ['MYSQL_VERSION={version}-1.el9', 'MYSQL_MAJOR={version}'],
     programs: MYSQL_PROGRAMS,
+    absentFiles: ['/var/lib/mysql/binlog*', '/var/lib/mysql/mysql-bin*', '/var/lib/mysql/*.pem'],
     standIn: { tools: 'mysqlsh' },
   },
   'docker.io/library/percona': {

@@ -429,6 +429,7 @@ function serve(run: MysqlRun): void {
   }
   state.store = store;
   state.stage = 'serving';
+  state.facts.startedAtMs = io.wallMs();
   if (!openSocket(run)) return;
   serverLog(run, readyLine(run, String(port(run))), 'MY-010931');
   resumeReplication(run);

@@ -8,6 +8,7 @@ import type { CallId } from '../../kernel/io.ts';
 import { SECOND } from '../../lib/units.ts';
 import { saveStore } from '../shared/databases/data-files.ts';
 import type { ServerRun } from '../shared/server.ts';
+import { mysqlError } from '../sql/errors.ts';
 import type { Replicate } from '../sql/run.ts';
 import type { Store } from '../sql/store.ts';
 import { authenticate } from './login.ts';
@@ -62,12 +63,14 @@ export function resumeReplication(run: ServerRun<MysqlState>): void {
 export function replicate(run: ServerRun<MysqlState>, { action, settings }: Parameters<Replicate>[0]): void {
   const { io, state } = run;
   const { replication, directory } = state;
+  refuseInThisState(state, action);
   if (action === 'configure') {
+    const { source } = replication;
     replication.source = {
-      host: settings['SOURCE_HOST'] ?? '',
-      port: settings['SOURCE_PORT'] ?? '3306',
-      user: settings['SOURCE_USER'] ?? 'root',
-      password: settings['SOURCE_PASSWORD'] ?? '',
+      host: settings['SOURCE_HOST'] ?? source?.host ?? '',
+      port: settings['SOURCE_PORT'] ?? source?.port ?? '3306',
+      user: settings['SOURCE_USER'] ?? source?.user ?? 'root',
+      password: settings['SOURCE_PASSWORD'] ?? source?.password ?? '',
     };
     io.writeFile(`${directory}/${FILE}`, JSON.stringify(replication.source));
   } else if (action === 'start') {
@@ -83,6 +86,29 @@ export function replicate(run: ServerRun<MysqlState>, { action, settings }: Para
     }
   }
   report(state);
+}
+
+/** A replica must have a source to start, and must stop before it gets another. */
+function refuseInThisState(
+  { replication, isMaria, facts }: MysqlState,
+  action: Parameters<Replicate>[0]['action'],
+): void {
+  const isOld = isMaria || facts.version.startsWith('5.');
+  const refuse = (code: number, text: string) => {
+    const old = text
+      .replace(/\breplica\b/, 'slave')
+      .replace('REPLICATION SOURCE', 'MASTER')
+      .replace('STOP REPLICA', 'STOP SLAVE');
+    throw mysqlError(code, 'HY000', isOld ? old : text);
+  };
+  if (action === 'start' && replication.source === undefined)
+    refuse(1200, 'The server is not configured as replica; fix in config file or with CHANGE REPLICATION SOURCE TO');
+  if (!replication.isRunning || action === 'start' || action === 'stop') return;
+  const cannot = 'This operation cannot be performed';
+  if (isMaria) refuse(1198, `${cannot} as you have a running replica ''; run STOP REPLICA '' first`);
+  if (action === 'reset')
+    refuse(3081, `${cannot} with running replication threads; run STOP REPLICA FOR CHANNEL '' first`);
+  refuse(3021, `${cannot} with a running replica io thread; run STOP REPLICA IO_THREAD FOR CHANNEL '' first.`);
 }
 
 /** Updates the rows of `SHOW REPLICA STATUS`. */

@@ -19,7 +19,7 @@ interface Admin {
 /** Command of `mysqladmin` → SQL statements. */
 const COMMANDS: Readonly<Record<string, (args: readonly string[]) => readonly string[]>> = {
   ping: () => [],
-  status: () => ['SHOW STATUS'],
+  status: () => ['Uptime', 'Threads_connected'].map((name) => `SHOW STATUS LIKE '${name}'`),
   create: ([database = '']) => [`CREATE DATABASE \`${database}\``],
   drop: ([database = '']) => [`DROP DATABASE \`${database}\``],
   'flush-privileges': () => ['FLUSH PRIVILEGES'],
@@ -35,7 +35,7 @@ const mysqladmin: ContainerTool<Admin> = {
     );
     const [command = '', ...rest] = options.rest;
     const isMaria = isMariadb(name, run);
-    if (options.unknown !== undefined) return fail(run, `${name}: [ERROR] unknown option '${options.unknown}'.`, 2);
+    if (options.unknown !== undefined) return notSimulated(run, `the option ${options.unknown} of ${name}`);
     if (hasOption(options, 'version')) {
       write(run, `${name}  Ver ${clientVersion(run, isMaria)} for Linux on x86_64 (MySQL Community Server - GPL)\n`);
       return 0;
@@ -76,10 +76,10 @@ const mysqladmin: ContainerTool<Admin> = {
         run,
         `${name}: ${command === 'create' || command === 'drop' ? `${command.toUpperCase()} DATABASE` : command} failed; error: '${first.error.text}'`,
       );
-    write(
-      run,
-      outcome(run, name, command, first?.k === 'result' && first.result.k === 'rows' ? first.result.rows : []),
+    const rows = answer.reply.answers.flatMap((each) =>
+      each?.k === 'result' && each.result.k === 'rows' ? each.result.rows : [],
     );
+    write(run, outcome(run, name, command, rows));
     return 0;
   },
 };

@@ -60,6 +60,8 @@ export function targetOf(run: ContainerRun, options: ClientOptions, named: strin
   );
   const who =
     optionOf(options, 'user') ?? user ?? pairs.get('user') ?? env('PGUSER') ?? accountName(me.config?.user?.uid ?? 0);
+  if (env('PGOPTIONS') !== undefined || pairs.has('options') || !/^((etc\/)?utc|gmt)$/i.test(env('PGTZ') ?? 'UTC'))
+    run.io.meetLimit("not simulated: a client's own settings, in PGOPTIONS, PGTZ or `options`");
   const plain = isUrl || pairs.size > 0 ? undefined : named;
   return {
     host:

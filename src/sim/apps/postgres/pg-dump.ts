@@ -2,7 +2,7 @@
 
 import type { ContainerTool } from '../../linux/container/container-run.ts';
 import { write } from '../../sh/streams.ts';
-import { fail } from '../../sh/tools/options.ts';
+import { fail, notSimulated } from '../../sh/tools/options.ts';
 import { hasOption, optionOf } from '../shared/databases/client-options.ts';
 import type { StatementAnswer } from '../shared/databases/protocol.ts';
 import type { Question } from '../shared/databases/question.ts';
@@ -31,11 +31,7 @@ const NAMES = {
 export const pgDump: ContainerTool<State> = {
   start(run, args) {
     const options = readPostgresOptions(args, NAMES, ['format', 'file', 'table']);
-    if (options.unknown !== undefined)
-      return fail(
-        run,
-        `pg_dump: unrecognized option '${options.unknown}'\npg_dump: hint: Try "pg_dump --help" for more information.`,
-      );
+    if (options.unknown !== undefined) return notSimulated(run, `the option ${options.unknown} of pg_dump`);
     const other =
       ['clean', 'file', 'table'].find((name) => hasOption(options, name)) ??
       (/^(p|plain)$/.test(optionOf(options, 'format') ?? 'p') ? undefined : 'format');

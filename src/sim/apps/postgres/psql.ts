@@ -47,11 +47,7 @@ interface State extends Input {
 export const psql: ContainerTool<State> = {
   start(run, args) {
     const options = readPostgresOptions(args, NAMES, ['command', 'file', 'separator', 'set', 'pset']);
-    if (options.unknown !== undefined)
-      return fail(
-        run,
-        `psql: unrecognized option '${options.unknown}'\npsql: hint: Try "psql --help" for more information.`,
-      );
+    if (options.unknown !== undefined) return notSimulated(run, `the option ${options.unknown} of psql`);
     if (hasOption(options, 'version')) {
       write(run, `psql (PostgreSQL) ${postgresVersion(run)}\n`);
       return 0;

@@ -113,6 +113,7 @@ const PASSWORD_MISSING = `Error: Database is uninitialized and superuser passwor
 function start(run: PostgresRun): void {
   const { io, state, me } = run;
   const { directory, facts } = state;
+  facts.startedAtMs = io.wallMs();
   if (isReadOnlyMount(run, run.state.directory)) {
     end(run, 1, `chown: changing ownership of '${run.state.directory}': Read-only file system`);
     return;

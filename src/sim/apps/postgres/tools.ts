@@ -1,9 +1,9 @@
 /** Clients of PostgreSQL, by command name. */
 
-import type { ContainerRun, ContainerTool } from '../../linux/container/container-run.ts';
+import type { ContainerTool } from '../../linux/container/container-run.ts';
 import { write } from '../../sh/streams.ts';
-import { fail } from '../../sh/tools/options.ts';
-import { hasOption, optionOf } from '../shared/databases/client-options.ts';
+import { fail, notSimulated } from '../../sh/tools/options.ts';
+import { type ClientOptions, hasOption, optionOf } from '../shared/databases/client-options.ts';
 import type { Question } from '../shared/databases/question.ts';
 import { postgresProblem, postgresVersion, readPostgresOptions, sendToPostgres, targetOf } from './connection.ts';
 import { pgDump } from './pg-dump.ts';
@@ -55,24 +55,20 @@ interface Script {
 function script(
   tool: string,
   failure: string,
-  statement: (name: string, run: ContainerRun) => string,
+  statement: (name: string, options: ClientOptions) => string,
 ): ContainerTool<Script> {
   return {
     start(run, args) {
       const options = readPostgresOptions(
         args,
-        { O: 'owner', owner: 'owner', 'if-exists': 'lenient', s: 'ignored', superuser: 'ignored' },
+        { O: 'owner', owner: 'owner', 'if-exists': 'lenient', s: 'superuser', superuser: 'superuser' },
         ['owner'],
       );
-      if (options.unknown !== undefined)
-        return fail(
-          run,
-          `${tool}: unrecognized option '${options.unknown}'\n${tool}: hint: Try "${tool} --help" for more information.`,
-        );
+      if (options.unknown !== undefined) return notSimulated(run, `the option ${options.unknown} of ${tool}`);
       const target = targetOf(run, options, 'postgres');
       const name = `"${(options.rest[0] ?? target.user).replaceAll('"', '""')}"`;
       const owner = optionOf(options, 'owner');
-      const text = statement(hasOption(options, 'lenient') ? `IF EXISTS ${name}` : name, run);
+      const text = statement(hasOption(options, 'lenient') ? `IF EXISTS ${name}` : name, options);
       return {
         tool,
         question: sendToPostgres(run, target, {
@@ -96,7 +92,7 @@ export const POSTGRES_TOOLS: Readonly<Record<string, ContainerTool>> = {
   createuser: script(
     'createuser',
     'creation of new role failed',
-    (name) => `CREATE ROLE ${name} LOGIN`,
+    (name, options) => `CREATE ROLE ${name} LOGIN${hasOption(options, 'superuser') ? ' SUPERUSER' : ''}`,
   ) as ContainerTool,
   dropdb: script('dropdb', 'database removal failed', (name) => `DROP DATABASE ${name}`) as ContainerTool,
   pg_dump: pgDump as ContainerTool,

@@ -167,7 +167,7 @@ const config: RedisCommand = (store, [action = '', given = '', value = '', ...mo
   switch (action.toLowerCase()) {
     case 'get': {
       const found = [...store.settings].filter(([key]) => key !== 'user' && matchesPattern(name, key));
-      return found.length === 0 && isKnownSetting(name)
+      return found.length === 0 && (isKnownSetting(name) || name.includes('*'))
         ? error(`ERR not simulated: the default of ${name}`)
         : list(found.flat());
     }
@@ -205,6 +205,8 @@ export function info(store: RedisStore, ofClients: readonly string[], wanted: re
     `# Keyspace\n${keyspace.join('')}`,
   ];
   const names = wanted.map((name) => name.toLowerCase());
+  const absent = names.find((name) => /^(persistence|cpu|modules|cluster|(command|error|latency)stats)$/.test(name));
+  if (absent !== undefined) return error(`ERR not simulated: the section ${absent} of info`);
   const isAll = names.length === 0 || names.some((name) => /^(all|default|everything)$/.test(name));
   const isWanted = (section: string) => names.includes(section.slice(2, section.indexOf('\n')).toLowerCase());
   return text(sections.filter((section) => isAll || isWanted(section)).join('\n'));

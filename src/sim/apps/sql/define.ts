@@ -98,9 +98,7 @@ export function alterUser(session: Session, { account: given, password, attribut
   const taken = new Set(attributes.filter((word) => word.startsWith('NO')).map((word) => word.slice(2)));
   const isLimit = (word: string) => word.startsWith(CONNECTION_LIMIT);
   const kept = user.attributes.filter((word) => !(isLimit(word) && attributes.some(isLimit)));
-  const all = new Set(
-    [...kept, ...attributes].filter((word) => !taken.has(word) && word !== 'WITH' && !word.startsWith('NO')),
-  );
+  const all = new Set([...kept, ...attributes].filter((word) => !taken.has(word) && !word.startsWith('NO')));
   session.store = withUser(session.store, { ...user, password: password ?? user.password, attributes: [...all] });
   return done('ALTER ROLE');
 }

@@ -18,12 +18,21 @@ import { alterTable } from './tables/alter-table.ts';
 import { insert, remove, truncate, update } from './tables/change.ts';
 import { createIndex, createTable, dropTable } from './tables/define-table.ts';
 import { textOf } from './values.ts';
+import { partWithoutEffect } from './without-effect.ts';
 
 /** Replication statements, which the server handles itself because they need the network. */
 export type Replicate = (statement: Extract<Statement, { kind: 'replicate' }>) => void;
 
-/** @returns undefined for an empty statement. Throws `SqlError` after undoing the statement's changes. */
-export function runStatement(session: Session, text: string, replicate: Replicate): SqlResult | undefined {
+/**
+ * @param meetLimit  gives the user a notice
+ * @returns undefined for an empty statement. Throws `SqlError` after undoing the statement's changes.
+ */
+export function runStatement(
+  session: Session,
+  text: string,
+  replicate: Replicate,
+  meetLimit?: (text: string) => void,
+): SqlResult | undefined {
   const { store } = session;
   session.steps = 0;
   session.statement = text;
@@ -34,7 +43,10 @@ export function runStatement(session: Session, text: string, replicate: Replicat
     checkDepth(statement, MAX_DEPTH, undefined, /^(select|insert|update|delete)$/.test(statement.kind) ? CHAINS : []);
     requireWritable(session, statement);
     if (session.hasFailed && statement.kind !== 'rollback' && statement.kind !== 'commit') throw abortedTransaction();
-    return run(session, statement, replicate);
+    const result = run(session, statement, replicate);
+    const part = partWithoutEffect(session, statement, result);
+    if (part !== undefined) meetLimit?.(`not simulated: ${part}`);
+    return result;
   } catch (error) {
     session.store = store;
     session.hasFailed = session.facts.dialect === 'postgres' && isInTransaction(session);

@@ -11,7 +11,7 @@ export interface ServerFacts {
   readonly hostname: string;
   /** System variables of MySQL, parameters of PostgreSQL. */
   readonly settings: Map<string, string>;
-  readonly startedAtMs: number;
+  startedAtMs: number;
   /** Fields of `SHOW REPLICA STATUS`; empty on a server that is not a replica. */
   readonly replica: Map<string, string>;
   /** Both are absent until the first one. */

@@ -33,7 +33,6 @@ export function set(session: Session, { name, scope, value }: SetStatement): Sql
 /** @param text  undefined: the default */
 function setInMysql(session: Session, key: string, scope: SetStatement['scope'], text: string | undefined): void {
   if (scope === 'session') {
-    if (key === 'foreign_key_checks') throw notSimulated('SET foreign_key_checks');
     if (key !== 'max_connections') return;
     throw mysqlError(1229, 'HY000', `Variable '${key}' is a GLOBAL variable and should be set with SET GLOBAL`);
   }

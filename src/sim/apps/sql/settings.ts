@@ -45,6 +45,28 @@ export const POSTGRES_SETTINGS: Readonly<Record<string, string>> = {
   work_mem: '4MB',
 };
 
+/** Settings that change a result or who is let in → the values with which the simulated servers are right. */
+const SIMULATED_VALUES: ReadonlyMap<string, RegExp> = new Map(
+  Object.entries({
+    autocommit: /^(on|1|true)$/i,
+    default_password_lifetime: /^0$/,
+    default_time_zone: /^(system|utc|\+0?0:00)$/i,
+    foreign_key_checks: /^(on|1|true)$/i,
+    init_connect: /^$/,
+    init_file: /^$/,
+    lower_case_table_names: /^0$/,
+    search_path: /^(public|\$user|)$/i,
+    skip_grant_tables: /^(off|0|false)$/i,
+    skip_networking: /^(off|0|false)$/i,
+    sql_mode: /STRICT_|TRADITIONAL/i,
+    time_zone: /^(system|utc|\+0?0:00)$/i,
+  }),
+);
+
+export function changesResults(name: string, value: string): boolean {
+  return value.toUpperCase() !== 'DEFAULT' && SIMULATED_VALUES.get(name)?.test(value) === false;
+}
+
 interface ClientSetting {
   readonly least: number;
   readonly most: number;

@@ -10,6 +10,7 @@ const OF_KERNEL = `
 /proc modules net partitions pressure schedstat slabinfo softirqs stat swaps sysrq-trigger sysvipc uptime version vmstat zoneinfo
 /proc/PID attr cgroup cmdline comm cpuset cwd environ exe fdinfo gid_map io limits loginuid maps mem mountinfo mounts mountstats net ns oom_adj oom_score
 /proc/PID oom_score_adj sched setgroups smaps smaps_rollup stack stat statm status task uid_map wchan
+/proc/sys
 /sys block bus class dev devices firmware kernel module power
 /sys/fs bpf ext4 fuse pstore
 ${CGROUP_ROOT} cgroup.* cpu.* cpuset.* hugetlb.* io.* memory.* pids.*`;
@@ -58,10 +59,12 @@ const [KERNEL, MACHINE] = [tableOf(OF_KERNEL), tableOf(OF_MACHINE)];
 
 function isListed(table: ReadonlyMap<string, readonly string[]>, path: string): boolean {
   const parts = path.replace(/^\/proc\/(\d+|self|thread-self)\//, '/proc/PID/').split('/');
-  return parts.some((name, at) => table.get(parts.slice(0, at).join('/'))?.some((pattern) => fits(pattern, name)));
+  return parts.some((name, at) =>
+    table.get(parts.slice(0, at).join('/'))?.some((pattern) => fitsPattern(pattern, name)),
+  );
 }
 
-function fits(pattern: string, name: string): boolean {
+export function fitsPattern(pattern: string, name: string): boolean {
   const [start = '', end] = pattern.split('*');
   return end === undefined ? name === start : name.startsWith(start) && name.endsWith(end);
 }
@@ -71,10 +74,16 @@ export function isKernelPath(path: string): boolean {
   return (path.startsWith('/proc/') || path.startsWith('/sys/')) && isListed(KERNEL, path);
 }
 
-/** Whether a real machine has files in this directory that are not simulated. */
+const anyProcess = (directory: string) => directory.replace(/^\/proc\/(\d+|self)$/, '/proc/PID');
+
+/** Whether a real kernel has files in this directory that are not simulated. */
+export function lacksKernelNames(directory: string): boolean {
+  return KERNEL.has(anyProcess(directory));
+}
+
+/** The same for a whole machine. */
 export function lacksNames(directory: string): boolean {
-  const general = directory.replace(/^\/proc\/(\d+|self)$/, '/proc/PID');
-  return KERNEL.has(general) || MACHINE.has(general);
+  return lacksKernelNames(directory) || MACHINE.has(anyProcess(directory));
 }
 
 export function isMachinePath(path: string): boolean {

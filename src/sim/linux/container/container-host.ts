@@ -6,6 +6,7 @@ import { ipv6OfPod } from '../../k8s/client/pod-interfaces.ts';
 import type { Io } from '../../kernel/io.ts';
 import { isPipeFull, writePipeForUser } from '../../kernel/pipe.ts';
 import type { FileNode } from '../../kernel/state.ts';
+import { lacksKernelNames } from '../../lib/linux/absent-files.ts';
 import { withoutPaging } from '../../lib/linux/paged-output.ts';
 import { parentOf } from '../../lib/paths.ts';
 import { SECOND } from '../../lib/units.ts';
@@ -77,7 +78,8 @@ function portOn(io: Io): Omit<Host, Exclude<keyof Io, 'readFile' | 'watchFiles' 
     baseFile: imageFile,
     baseLink: imageLink,
     baseNames: imageNames,
-    lacksNames: (run: ContainerContext, path) => lacksDescriptors(run, path) || lacksNodeNames(run, path),
+    lacksNames: (run: ContainerContext, path) =>
+      lacksKernelNames(path) || lacksDescriptors(run, path) || lacksNodeNames(run, path),
     isBaseDirectory: isImageDirectory,
     baseDirectoryAccess: imageDirectoryAccess,
     callProblem: (run: ContainerContext, call) => callProblem(run, call),

@@ -22,7 +22,7 @@ export interface ImageConfig {
   readonly binaries: Readonly<Record<string, string>>;
   /** Path → content. Only files that users, scripts or programs read. */
   readonly files: Readonly<Record<string, ImageFile>>;
-  /** Files that the real program writes, and that are not simulated. */
+  /** Files that the real program writes, and that are not simulated; `*` is any text. */
   readonly absentFiles?: readonly string[];
   /** Directories that are empty, or have another mode or owner than usual. */
   readonly directories?: Readonly<Record<string, { readonly mode: number; readonly uid: number }>>;

@@ -138,7 +138,7 @@ function runOne(
     }
     session.nowMs = io.wallMs();
     refresh(server, session);
-    const result = runStatement(session, statement, replicate);
+    const result = runStatement(session, statement, replicate, io.meetLimit);
     refuseChanges(session);
     // Other sessions see the changes of a transaction only after its commit.
     if (!isInTransaction(session)) commit(server, io, session);

@@ -54,7 +54,7 @@ const STATEMENTS: Readonly<Record<string, Parse>> = {
 
 /** Statements that exist in MySQL or PostgreSQL, but are not simulated. */
 const NOT_SIMULATED =
-  /^(ANALYZE|CALL|CHECK|CLUSTER|COMMENT|COPY|DEALLOCATE|DECLARE|DO|EXECUTE|HANDLER|IMPORT|INSTALL|LISTEN|LOAD|MERGE|NOTIFY|OPTIMIZE|PREPARE|PURGE|REFRESH|REINDEX|RELEASE|RENAME|REPAIR|SAVEPOINT|TABLE|VACUUM|VALUES|XA)$/;
+  /^(ANALYZE|CALL|CHECK|CLUSTER|COMMENT|COPY|DEALLOCATE|DECLARE|DELIMITER|DO|EXECUTE|HANDLER|IMPORT|INSTALL|LISTEN|LOAD|MERGE|NOTIFY|OPTIMIZE|PREPARE|PURGE|REFRESH|REINDEX|RELEASE|RENAME|REPAIR|SAVEPOINT|SOURCE|STATUS|TABLE|VACUUM|VALUES|XA)$/;
 
 function parseAny(reader: Reader): Statement {
   const word = reader.token.kind === 'word' ? reader.token.text.toUpperCase() : '';
@@ -253,24 +253,44 @@ function parseAccount(reader: Reader): Account {
   return { name, host: '%' };
 }
 
+const ROLE_ATTRIBUTE = /^(NO)?(SUPERUSER|CREATEDB|CREATEROLE|INHERIT|LOGIN|REPLICATION|BYPASSRLS)$/i;
+/** Options that say what holds anyway. */
+const USUAL_OPTIONS = ['WITH', 'ENCRYPTED', 'ACCOUNT UNLOCK', 'PASSWORD EXPIRE NEVER', 'PASSWORD EXPIRE DEFAULT'];
+
+/** An option may decide who is let in, so every unknown one is refused. */
 function parseUser(reader: Reader, isNew: boolean, canLogIn: boolean): Statement {
   const ifExists = acceptIfExists(reader);
   const account = parseAccount(reader);
-  const attributes: string[] = canLogIn ? ['LOGIN'] : [];
+  if (!isNew && reader.acceptAny('SET', 'RESET')) return skip(reader, 'ALTER ROLE');
+  const attributes: string[] = [];
   let password: string | undefined;
   while (!reader.isAtEnd()) {
+    const { at } = reader.token;
+    const refusal = () => notSimulated(`${reader.since(at).toUpperCase()} for a user`);
+    if (reader.acceptAny(...USUAL_OPTIONS)) continue;
     if (reader.accept('IDENTIFIED')) {
-      if (reader.accept('WITH')) reader.anyName();
+      if (reader.accept('WITH') && !/_password$/i.test(reader.anyName())) throw refusal();
       if (reader.accept('BY')) password = reader.literal();
       else if (reader.accept('AS')) throw notSimulated('IDENTIFIED … AS');
-    } else if (reader.accept('PASSWORD') && !reader.acceptAny('EXPIRE', 'HISTORY', 'REQUIRE', 'REUSE')) {
+    } else if (reader.accept('PASSWORD')) {
+      if (reader.acceptAny('EXPIRE', 'HISTORY', 'REQUIRE', 'REUSE')) throw refusal();
       password = reader.accept('NULL') ? '' : reader.literal();
     } else if (reader.acceptAny('CONNECTION LIMIT', 'MAX_USER_CONNECTIONS'))
       attributes.push(`${CONNECTION_LIMIT}${reader.accept('-') ? '-' : ''}${reader.next().text}`);
-    else if (!reader.isAtEnd()) attributes.push(reader.next().text.toUpperCase());
+    else if (reader.accept('REQUIRE', 'SSL')) attributes.push('SSL');
+    else if (reader.accept('REQUIRE', 'NONE')) attributes.push('NOSSL');
+    else if (reader.accept('COMMENT')) reader.literal();
+    else if (reader.accept('VALID', 'UNTIL')) {
+      if (reader.literal().toLowerCase() !== 'infinity') throw refusal();
+    } else if (ROLE_ATTRIBUTE.test(reader.token.text)) attributes.push(reader.next().text.toUpperCase());
+    else if (reader.sees(',')) throw notSimulated('several users in one statement');
+    else {
+      reader.acceptAny('ACCOUNT', 'REQUIRE', 'IN');
+      reader.next();
+      throw refusal();
+    }
   }
-  const barrier = attributes.find((word) => /^(VALID|LOCK|X509|ISSUER|SUBJECT|MAX_\w+_PER_HOUR)$/.test(word));
-  if (barrier !== undefined && !attributes.includes('INFINITY')) throw notSimulated(`${barrier} for a user`);
+  if (canLogIn && !attributes.includes('NOLOGIN')) attributes.unshift('LOGIN');
   return { kind: 'user', isNew, account, password, attributes, ifExists };
 }
 
@@ -451,6 +471,7 @@ function parseReplicate(reader: Reader): Statement {
     'BINARY LOGS AND GTIDS',
   );
   if (what === undefined) throw reader.error();
+  if (word === 'RESET' && what !== 'SLAVE' && what !== 'REPLICA') return skip(reader, 'RESET');
   const settings: Record<string, string> = {};
   if (word === 'CHANGE')
     reader.list(() => {

@@ -22,6 +22,17 @@ export function cgroupsAt(run: ContainerContext, path: string): readonly [Cgroup
   return [{ machine, tree, pids: () => ownPids(run) }, path];
 }
 
+/** Less would hardly show beside the memory of a program. */
+const NOTICEABLE_CACHE_BYTES = 2 ** 20;
+
+/** A real cgroup also counts the cached pages of files on disk, so whoever reads its memory is told if the container has many. */
+export function notePageCache({ io }: ContainerContext, path: string): void {
+  if (!/\/memory\.(current|peak|stat)$/.test(path)) return;
+  const onDisk = io.listFiles('/').filter((file) => io.tmpfsOf(file) === undefined);
+  if (onDisk.reduce((bytes, file) => bytes + io.fileSize(file), 0) >= NOTICEABLE_CACHE_BYTES)
+    io.meetLimit('not simulated: the page cache, so files on disk do not count as memory');
+}
+
 /** @returns the error of a change to a container's own cgroup @throws ShellError for the node's cgroups */
 export function cgroupChangeProblem(run: ContainerContext, path: string): string | undefined {
   const isOwn = isCgroupPath(path);

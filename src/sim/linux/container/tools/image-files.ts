@@ -1,5 +1,6 @@
 /** Files of a container's image, below those written since. */
 
+import { fitsPattern } from '../../../lib/linux/absent-files.ts';
 import { baseName, parentOf } from '../../../lib/paths.ts';
 import type { BaseFile } from '../../../sh/host.ts';
 import { namespaceLink } from '../../../sh/namespace-files.ts';
@@ -7,7 +8,7 @@ import { ShellError } from '../../../sh/task.ts';
 import { cgroupFile, cgroupNames, isCgroup } from '../../cgroups/files.ts';
 import { type ImageConfig, imageRegistry } from '../../containerd/images.ts';
 import type { ContainerContext } from '../container-run.ts';
-import { cgroupsAt } from './container-cgroups.ts';
+import { cgroupsAt, notePageCache } from './container-cgroups.ts';
 import { imageNameAt, imageOf } from './container-image.ts';
 import { descriptorLink } from './descriptor-files.ts';
 import { isKernelDirectory, kernelFile, kernelNames, refuseAbsentFile } from './kernel-files.ts';
@@ -78,6 +79,7 @@ function isCovered({ io }: ContainerContext, { root, path }: RootedPath): boolea
 export function imageFile(run: ContainerContext, path: string): BaseFile | undefined {
   const cgroups = cgroupsAt(run, path);
   const own = cgroups === undefined ? (kernelFile(run, path) ?? nodeFile(run, path)) : cgroupFile(...cgroups);
+  if (cgroups !== undefined) notePageCache(run, path);
   if (own !== undefined) return { text: own, mode: 0o444 };
   if (cgroups !== undefined) return undefined;
   const place = placeOf(run, path);
@@ -91,7 +93,8 @@ export function imageFile(run: ContainerContext, path: string): BaseFile | undef
     const file = files[place.path]!;
     return typeof file === 'string' ? { text: file, mode: 0o644 } : file;
   }
-  if (place.image?.absentFiles?.includes(place.path)) throw new ShellError(`not simulated: ${place.path}`, 64);
+  if (place.image?.absentFiles?.some((pattern) => fitsPattern(pattern, place.path)))
+    throw new ShellError(`not simulated: ${place.path}`, 64);
   if (place.root === '') refuseAbsentFile(run, path);
   // After chroot, /proc shows the container's processes.
   if (place.root !== '' || !path.startsWith('/proc/')) refuseAbsentNodeFile(run, path);
