@@ -21,8 +21,11 @@ beforeAll(async () => {
 });
 
 describe('ps, top and free', () => {
-  const reportedKb = (path: string) =>
-    run(`kubectl get --raw /api/v1/nodes/node-1/proxy/stats/summary | jq '${path}.memory.workingSetBytes / 1024'`);
+  const reportedKb = async (path: string) => {
+    const summary = 'kubectl get --raw /api/v1/nodes/node-1/proxy/stats/summary';
+    const [kb] = (await run(`${summary} | jq '${path}.memory.workingSetBytes / 1024'`)).split('\n');
+    return kb;
+  };
 
   it('show the memory that the kubelet reports', async () => {
     const kb = await reportedKb('.pods[] | select(.podRef.name == "hog") | ');

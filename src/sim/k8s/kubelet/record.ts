@@ -39,6 +39,7 @@ export function tellLimit(io: Io, { pod: { metadata }, uid }: PodWorker, what: s
   io.meetLimit(`not simulated: ${what}`, { object: { kind: 'Pod', namespace, name, uid } });
 }
 
+/** @source pkg/kubelet/kubelet_node_status.go nodeRefWithUID */
 export function recordNodeEvent(
   me: KubeletMemory,
   io: Io,
@@ -48,7 +49,7 @@ export function recordNodeEvent(
 ): void {
   const name = me.config?.nodeName ?? me.host;
   // `kubectl describe node` also finds events whose UID is the node's name, which is known before the Node is.
-  record(me, io, { apiVersion: 'v1', kind: 'Node', name, uid: name }, type, reason, message);
+  record(me, io, { apiVersion: 'v1', kind: 'Node', name, uid: me.node?.metadata.uid ?? name }, type, reason, message);
 }
 
 export function record(

@@ -17,6 +17,7 @@ export function handleStatsReply(me: KubeletMemory, io: Io, id: number, result: 
   if (served === undefined) return;
   const { path } = served.request;
   if (result.ok && path === '/stats/summary') {
+    io.meetLimit("not simulated: the network, the volumes and the pods' disk usage in /stats/summary");
     finish(me, io, served, { status: 200, body: summaryOf(me, io, result.stats) });
     return;
   }

@@ -46,6 +46,8 @@ function resolverSettings(run: ShellRun): DnsSettings {
   return { tries: attempts, timeoutMs: hasCoreutils(run) ? timeoutMs : Math.ceil(timeoutMs / attempts), isMusl };
 }
 
+const SSH_PORT = 22;
+
 type FetchTarget = Omit<Fetch, keyof FetchOptions>;
 
 /** @returns undefined while the request is open */
@@ -56,6 +58,8 @@ export function outcomeOf(run: ShellRun, fetch: Fetch): FetchOutcome | undefined
   const isTold = (fetch.tool === 'curl' || fetch.tool === 'wget') && fetch.result?.k === 'lookedUp';
   const absent = isTold ? undefined : absentNetwork(fetch);
   if (absent !== undefined) run.io.meetLimit(`not simulated: ${absent}`);
+  if (fetch.port === SSH_PORT && fetch.result?.k === 'failed' && fetch.result.kind === 'refused')
+    run.io.meetLimit('not simulated: port 22 of a machine, except for ssh and scp');
   return fetch.result;
 }
 

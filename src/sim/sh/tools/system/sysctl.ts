@@ -1,6 +1,6 @@
 /** `sysctl`: reads and sets kernel parameters. */
 
-import { isRealParameter, parameterPath } from '../../../lib/linux/kernel-parameters.ts';
+import { isRealParameter, parameterPath, TUNABLE_PARAMETERS } from '../../../lib/linux/kernel-parameters.ts';
 import { sysctlFiles, sysctlSettings } from '../../../lib/linux/sysctl-files.ts';
 import { readText } from '../../files.ts';
 import { write } from '../../streams.ts';
@@ -82,11 +82,12 @@ function showOrSet(run: ShellRun, options: ToolOptions, name: string, newValue: 
 }
 
 /** Limits that a small value would make felt. */
-const COUNTS = /^(fs\.(file-max|nr_open)|kernel\.(pid_max|threads-max)|vm\.max_map_count)$/;
+const COUNTS = /^(fs\.(file-max|nr_open|aio-max-nr|inotify\.\w+)|kernel\.(pid_max|threads-max)|vm\.max_map_count)$/;
 const FEW = 10_000;
 
 function noteIfWithoutEffect(run: ShellRun, name: string, value: string): void {
-  if (COUNTS.test(name) && Number(value) < FEW) run.io.meetLimit(`not simulated: the effect of so low a ${name}`);
+  const isLow = Number(value) < Math.min(FEW, Number(TUNABLE_PARAMETERS.get(name)));
+  if (COUNTS.test(name) && isLow) run.io.meetLimit(`not simulated: the effect of so low a ${name}`);
 }
 
 /** A value that is refused does not keep the others of its file from being set. */
