@@ -70,15 +70,48 @@ describe('a validation rule', () => {
     expect(answerTo(chain(5_000))).toContain('not simulated: expressions of more than 500 levels');
   });
 
-  it.each(["'x'", '[1]'])('is cancelled when it doubles %s again and again', (start) => {
+  it.each([
+    ["'x'", 'operation cancelled: actual cost limit exceeded'],
+    ['[1]', 'not simulated: more than 5,000,000 steps in a CEL expression'],
+  ])('ends when it doubles %s again and again', (start, error) => {
     const doubling = `[${start}]${'.map(a, a + a)'.repeat(40)}.size() > 0`;
-    expect(evaluateCel(doubling, {})).toEqual({ ok: false, error: 'operation cancelled: actual cost limit exceeded' });
+    expect(evaluateCel(doubling, {})).toEqual({ ok: false, error });
   });
 
-  it('is cancelled when it takes too many steps', () => {
+  it('is cancelled when it costs too much', () => {
     const endless = 'lists.range(2000).all(a, lists.range(2000).all(b, a + b >= 0))';
     expect(evaluateCel(endless, {})).toEqual({ ok: false, error: 'operation cancelled: actual cost limit exceeded' });
   });
+});
+
+// The costs are those that cel-go counts with Kubernetes' options.
+it.each([
+  ["object.m.a == 'x'", 4],
+  ['has(object.m.a)', 2],
+  ['object.m[object.k]', 4],
+  ["object.?z.?a.orValue('')", 1],
+  ['object.t ? object.k : object.s', 3],
+  ["{'a': object.k}.a", 34],
+  ["object.k in ['a', 'b', 'c']", 2],
+  ["object.k in [object.s, 'b', 'c']", 17],
+  ['object.s + object.s', 5],
+  ["object.s + 'a'", 6],
+  ["matches(object.s, '^a+$b?')", 10],
+  ["duration('1s') > duration('2s')", 1],
+  ['object.l.all(x, x < 2)', 15],
+  ['object.l.exists(x, x == 9)', 33],
+  ['object.l.exists_one(x, x == 2)', 16],
+  ['object.l.filter(x, x > 3)', 39],
+  ['object.l.map(x, x > 3, x)', 39],
+  ['object.l.transformMap(i, x, x)', 23],
+  ['object.?k.optMap(x, x)', 8],
+  ['object.m.all(a, object.m.all(b, a == b || object.m[a] != object.m[b]))', 53],
+  ['lists.range(10).sort()', 232],
+])('in a policy, %s costs %i', (expression, cost) => {
+  const object = { l: [1n, 2n, 3n, 4n, 5n], m: { a: 'x', b: 'y' }, s: 'a'.repeat(35), k: 'a', t: true };
+  const bill = { cost: 0, isUntyped: true };
+  evaluateCel(expression, { object }, bill);
+  expect(bill.cost).toBe(cost);
 });
 
 it('the rules of one object share a budget, and none runs after it is spent', () => {

@@ -44,6 +44,20 @@ describe('a validating policy', () => {
     expect(judge(checks(expression))).toBe('ok');
   });
 
+  const CHECK = "authorizer.path('/healthz').check('get').allowed()";
+  const times = (count: number) => Array.from({ length: count }, () => CHECK);
+  const validations = (count: number) => ({ validations: times(count).map((expression) => ({ expression })) });
+  it.each([
+    [2, 'one expression', checks(times(2).join(' && ')), /^ok$/],
+    [3, 'one expression', checks(times(3).join(' && ')), /actual cost limit exceeded/],
+    [7, 'its conditions', { ...checks('true'), ...when(...times(7)) }, /^ok$/],
+    [8, 'its conditions', { ...checks('true'), ...when(...times(8)) }, /running out of cost budget/],
+    [28, 'its validations', validations(28), /^ok$/],
+    [29, 'its validations', validations(29), /running out of cost budget/],
+  ])('pays for %i permission checks in %s', (_, __, policy, answer) => {
+    expect(judge(policy)).toMatch(answer);
+  });
+
   it.each<[object, string]>([
     [{}, '422 failed expression: false'],
     [{ message: 'no', reason: 'Forbidden' }, '403 no'],

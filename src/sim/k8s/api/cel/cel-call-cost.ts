@@ -23,6 +23,7 @@ interface CallCost {
 /** The size of a value about which nothing is known. */
 export const UNKNOWN = 2 ** 64;
 export const LIST_COST = 10;
+export const MAP_COST = 30;
 /** The length that is assumed for the regular expression of a named format. */
 const FORMAT_PATTERN = 128;
 

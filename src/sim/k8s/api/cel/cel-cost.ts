@@ -2,7 +2,7 @@
  * Estimates the greatest cost of an expression from the sizes that a schema allows. Reading a variable or a field costs 1.
  * @source github.com/google/cel-go/checker/cost.go, staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel/compilation.go
  */
-import { callCost, LIST_COST, type Sized, UNKNOWN } from './cel-call-cost.ts';
+import { callCost, LIST_COST, MAP_COST, type Sized, UNKNOWN } from './cel-call-cost.ts';
 import type { Compiled } from './cel-errors.ts';
 import { bindingOf, type Expression, type ExpressionOf } from './cel-syntax.ts';
 import { type CelType, DYN } from './cel-types.ts';
@@ -23,7 +23,6 @@ interface Scope {
   readonly locals: ReadonlyMap<string, Estimate>;
 }
 
-const MAP_COST = 30;
 const SCALARS: ReadonlySet<string> = new Set('bool int uint double duration timestamp'.split(' '));
 
 /** @param root  the type of `self` */

@@ -4,6 +4,7 @@
  */
 
 import { errorMessage } from '../../../lib/engine/error-message.ts';
+import { type Bill, isPath, LOOP_COSTS, literalCost, Meter } from './cel-meter.ts';
 import { type Expression, type ExpressionOf, parseCel } from './cel-syntax.ts';
 import { type CelType, isParameter } from './cel-types.ts';
 import {
@@ -20,52 +21,45 @@ import {
   unwrapped,
   valueIn,
 } from './cel-values.ts';
-import { COST_EXCEEDED, NO_OVERLOAD } from './cel-words.ts';
+import { NO_OVERLOAD } from './cel-words.ts';
 import { overloadsOf, TYPE_NAMES } from './library/library.ts';
-import { COST_LIMIT } from './library/lists.ts';
 
 export type CelResult = { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly error: string };
 
 interface Scope {
   readonly variables: Readonly<Record<string, unknown>>;
   /** Shared by all scopes of one evaluation. */
-  readonly work: { steps: number };
+  readonly meter: Meter;
 }
 
 /**
  * Evaluates an expression. `cel-values.ts` describes the values of the variables and of the result.
- * @param total  the steps of this evaluation are added to it
+ * @param bill  the cost of this evaluation is added to it
  */
 export function evaluateCel(
   expression: string,
   variables: Readonly<Record<string, unknown>>,
-  total = { steps: 0 },
+  bill: Bill = { cost: 0 },
 ): CelResult {
   const parsed = parseCel(expression);
   if (!('tree' in parsed)) return { ok: false, error: parsed.text };
-  const work = { steps: 0 };
+  const meter = new Meter(bill.isUntyped === true);
   try {
-    return { ok: true, value: evaluate(parsed.tree, { variables, work }) };
+    return { ok: true, value: evaluate(parsed.tree, { variables, meter }) };
   } catch (error) {
     return { ok: false, error: errorMessage(error) };
   } finally {
-    total.steps += work.steps;
+    bill.cost += meter.cost;
   }
 }
 
-/** Values above these sizes hardly come from a request: the expression has built them. */
-const LARGE_TEXT = 4_000_000;
-const LARGE_LIST = 100_000;
-
-/** Building a large value takes many steps, so that an expression that doubles one again and again is cancelled. */
-function counted(value: unknown, { work }: Scope): unknown {
-  if (typeof value === 'string' && value.length > LARGE_TEXT) work.steps += value.length / 16;
-  if (Array.isArray(value) && value.length > LARGE_LIST) work.steps += value.length / 4;
-  return value;
+function evaluate(node: Expression, scope: Scope): unknown {
+  scope.meter.charge(isPath(node) ? 1 : 0);
+  return resolve(node, scope);
 }
 
-function evaluate(node: Expression, scope: Scope): unknown {
-  if (node.kind !== 'literal' && ++scope.work.steps > COST_LIMIT) fail(COST_EXCEEDED);
+/** Evaluates without the cost of beginning a path. */
+function resolve(node: Expression, scope: Scope): unknown {
   switch (node.kind) {
     case 'literal':
       return node.value;
@@ -76,28 +70,37 @@ function evaluate(node: Expression, scope: Scope): unknown {
       // The name of a variable can have a dot: `authorizer.requestResource`.
       const qualified =
         node.operand.kind === 'name' ? scope.variables[`${node.operand.name}.${node.field}`] : undefined;
-      return qualified ?? member(evaluate(node.operand, scope), node.field, false);
+      return qualified ?? read(resolve(node.operand, scope), node.field, false, scope);
     }
     case 'optionalSelect':
-      return member(evaluate(node.operand, scope), node.field, true);
+      return read(resolve(node.operand, scope), node.field, true, scope);
     case 'has':
-      return unwrapped(member(evaluate(node.operand, scope), node.field, true)) !== undefined;
+      scope.meter.charge(1);
+      return unwrapped(member(resolve(node.operand, scope), node.field, true)) !== undefined;
     case 'list':
     case 'map': {
       const entries = node.entries.flatMap(({ key, value, isOptional: mayLack }) => {
         const item = mayLack ? unwrapped(evaluate(value, scope)) : evaluate(value, scope);
         return item === undefined ? [] : [[key && evaluate(key, scope), item] as const];
       });
+      scope.meter.charge(literalCost(node));
       if (node.kind === 'list') return entries.map(([, item]) => item);
       const map = mapOf(entries);
       if (node.typeName !== undefined) literalTypes.set(map, node.typeName);
       return map;
     }
     case 'call':
-      return counted(call(node, scope), scope);
+      return call(node, scope);
     case 'loop':
       return loop(node, scope);
   }
+}
+
+/** An optional member costs nothing if it is absent. */
+function read(container: unknown, key: unknown, mayLack: boolean, { meter }: Scope): unknown {
+  const found = member(container, key, mayLack);
+  meter.charge(isOptional(found) && found.value === undefined ? 0 : 1);
+  return found;
 }
 
 /** A field of a map or an item of a list. A member of an optional is optional too. */
@@ -110,11 +113,12 @@ function member(container: unknown, key: unknown, mayLack: boolean): unknown {
   return found !== undefined ? found : fail(`${isIndex ? 'index out of bounds' : 'no such key'}: ${index}`);
 }
 
-function call({ name, isMethod, args }: ExpressionOf<'call'>, scope: Scope): unknown {
-  const argument = (i: number) => evaluate(args[i] ?? fail(NO_OVERLOAD), scope);
+function call(node: ExpressionOf<'call'>, scope: Scope): unknown {
+  const { name, isMethod, args } = node;
+  const argument = (i: number, how = resolve) => how(args[i] ?? fail(NO_OVERLOAD), scope);
   if (name === '_||_' || name === '_&&_') return decided(args, name === '_||_', (arg) => evaluate(arg, scope), scope);
-  if (name === '_?_:_') return argument(toBool(argument(0)) ? 1 : 2);
-  if (name === '_[_]' || name === '_[?_]') return member(argument(0), argument(1), name === '_[?_]');
+  if (name === '_?_:_') return argument(toBool(argument(0, evaluate)) ? 1 : 2);
+  if (name === '_[_]' || name === '_[?_]') return read(argument(0), argument(1), name === '_[?_]', scope);
   const values: unknown[] = [];
   for (const arg of args) {
     const [first] = values;
@@ -131,6 +135,7 @@ function call({ name, isMethod, args }: ExpressionOf<'call'>, scope: Scope): unk
   if (found === undefined) return fail(NO_OVERLOAD);
   const contents = values.map((value, i) => (isOpaque(found.params[i]) ? unwrapped(value) : value));
   const result: unknown = Reflect.apply(found.run, undefined, contents);
+  if (name !== 'or' && name !== 'orValue') scope.meter.chargeCall(node, values, result);
   return isOpaque(found.result) ? new Opaque(found.result.name, result) : result;
 }
 
@@ -156,14 +161,14 @@ function decided<Part>(
   parts: readonly Part[],
   deciding: boolean,
   test: (part: Part) => unknown,
-  { work }: Scope,
+  { meter }: Scope,
 ): boolean {
   let firstError: unknown;
   for (const part of parts) {
     try {
       if (toBool(test(part)) === deciding) return deciding;
     } catch (error) {
-      if (work.steps > COST_LIMIT) throw error;
+      if (meter.isSpent) throw error;
       firstError ??= error;
     }
   }
@@ -182,12 +187,21 @@ interface Iteration {
 function loop(node: ExpressionOf<'loop'>, scope: Scope): unknown {
   const { macro, variables, filter } = node;
   const [first = '', second = first] = variables;
-  const inTurn = (part: Expression, { key, item }: Iteration) => {
-    scope.work.steps++;
-    return evaluate(part, { variables: { ...scope.variables, [first]: key, [second]: item }, work: scope.work });
+  const { meter } = scope;
+  const { test = 0, keep, end } = LOOP_COSTS[macro];
+  const inTurn = (part: Expression, { key, item }: Iteration) =>
+    evaluate(part, { variables: { ...scope.variables, [first]: key, [second]: item }, meter });
+  const body = (turn: Iteration) => {
+    meter.charge(test + keep);
+    return inTurn(node.body, turn);
   };
-  const body = (turn: Iteration) => inTurn(node.body, turn);
+  const isKept = (turn: Iteration) => {
+    const holds = toBool(inTurn(node.body, turn));
+    meter.charge(holds ? keep : 0);
+    return holds;
+  };
   const range = evaluate(node.range, scope);
+  meter.charge(end);
   if (macro === 'optMap' || macro === 'optFlatMap') {
     if (!isOptional(range)) return fail(`${NO_OVERLOAD}: hasValue(${typeNameOf(range)})`);
     if (range.value === undefined) return range;
@@ -197,13 +211,22 @@ function loop(node: ExpressionOf<'loop'>, scope: Scope): unknown {
   const turns = turnsOf(range, variables.length).filter((turn) => filter === undefined || toBool(inTurn(filter, turn)));
   switch (macro) {
     case 'all':
-    case 'exists':
-      return decided(turns, macro === 'exists', body, scope);
+    case 'exists': {
+      let left = turns.length;
+      const counted = (turn: Iteration) => {
+        left--;
+        return body(turn);
+      };
+      const result = decided(turns, macro === 'exists', counted, scope);
+      // The loop sees only at its next item that it is decided.
+      meter.charge(left > 0 ? test : 0);
+      return result;
+    }
     case 'exists_one':
     case 'existsOne':
-      return turns.filter((turn) => toBool(body(turn))).length === 1;
+      return turns.filter(isKept).length === 1;
     case 'filter':
-      return turns.filter((turn) => toBool(body(turn))).map(({ item }) => item);
+      return turns.filter(isKept).map(({ item }) => item);
     case 'map':
     case 'transformList':
       return turns.map(body);

@@ -3,8 +3,9 @@
  * @source staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel/validation.go
  */
 import { evaluateCel } from '../cel/cel.lazy.ts';
+import type { Bill } from '../cel/cel-meter.ts';
 import { optional } from '../cel/cel-values.ts';
-import { COST_EXCEEDED, NO_OVERLOAD } from '../cel/cel-words.ts';
+import { COST_BUDGET, COST_EXCEEDED, NO_OVERLOAD, OUT_OF_BUDGET } from '../cel/cel-words.ts';
 import { type FieldError, type FieldErrorType, fieldErrorText, goValue, invalid } from '../field-error.ts';
 import { isUnchanged, oldField, oldItem } from './ratcheting.ts';
 import { celValue } from './rule-variables.ts';
@@ -47,13 +48,13 @@ export function validateRules(
   old: unknown,
   warn?: (text: string) => void,
 ): readonly FieldError[] {
-  const total = { steps: 0 };
+  const bill = { cost: 0 };
   const check = (part: Part): readonly FieldError[] => {
     if (part.value === undefined || part.value === null) return [];
     const own = (part.schema['x-kubernetes-validations'] ?? []).flatMap((rule) => {
-      if (total.steps > COST_BUDGET) return [];
-      const error = broken(rule, part, total, warn);
-      return total.steps > COST_BUDGET
+      if (bill.cost > COST_BUDGET) return [];
+      const error = broken(rule, part, bill, warn);
+      return bill.cost > COST_BUDGET
         ? invalid(part.path || NO_FIELD, part.schema.type ?? 'object', OUT_OF_BUDGET)
         : (error ?? []);
     });
@@ -61,10 +62,6 @@ export function validateRules(
   };
   return check({ schema, value, old, path: '' });
 }
-
-/** What all rules of one object may cost together. */
-const COST_BUDGET = 10_000_000;
-const OUT_OF_BUDGET = 'validation failed due to running out of cost budget, no further validation rules will be run';
 
 function partsOf(parent: Part): readonly Part[] {
   const { schema, value, old, path } = parent;
@@ -97,12 +94,7 @@ const REASONS: Readonly<Record<string, FieldErrorType>> = {
 };
 
 /** Ratcheting excuses neither a transition rule nor a rule that cannot be evaluated. */
-function broken(
-  rule: ValidationRule,
-  part: Part,
-  total: { steps: number },
-  warn?: (text: string) => void,
-): FieldError | undefined {
+function broken(rule: ValidationRule, part: Part, bill: Bill, warn?: (text: string) => void): FieldError | undefined {
   const { schema, value, path } = part;
   const old = part.old ?? undefined;
   const aboutChange = /\boldSelf\b/.test(rule.rule);
@@ -112,7 +104,7 @@ function broken(
     self: celValue(schema, value),
     oldSelf: rule.optionalOldSelf === true ? optional(before) : before,
   };
-  const result = evaluateCel(rule.rule, variables, total);
+  const result = evaluateCel(rule.rule, variables, bill);
   if (result.ok && result.value === true) return undefined;
   if (!result.ok) {
     const detail = `${failureText(result.error)}: ${(rule.message || rule.rule).trim()}`;

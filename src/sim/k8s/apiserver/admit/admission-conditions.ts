@@ -6,7 +6,9 @@
 import { evaluateCel } from '../../api/cel/cel.lazy.ts';
 import type { CelResult } from '../../api/cel/cel.ts';
 import { type Authorize, authorizerVariables } from '../../api/cel/cel-authorizer.ts';
+import type { Bill } from '../../api/cel/cel-meter.ts';
 import { fail } from '../../api/cel/cel-values.ts';
+import { OUT_OF_BUDGET } from '../../api/cel/cel-words.ts';
 import { parseFieldSelector } from '../../api/field-selector.ts';
 import type { KubeObject } from '../../api/types.ts';
 import type { NamedExpression } from '../../api/validation/admission-policy.ts';
@@ -66,10 +68,17 @@ function authorizerOf({ server, user, kind, subresource, namespace, name }: Admi
   });
 }
 
-export function evaluated(expression: string | undefined, variables: Variables): CelResult {
-  const result = evaluateCel(expression ?? '', variables);
+export function newBill(): Bill {
+  return { cost: 0, isUntyped: true };
+}
+
+export function evaluated(expression: string | undefined, variables: Variables, bill = newBill()): CelResult {
+  const result = evaluateCel(expression ?? '', variables, bill);
   return result.ok ? result : { ok: false, error: `expression '${expression}' resulted in error: ${result.error}` };
 }
+
+/** What the match conditions of one policy or webhook may cost together. */
+const CONDITIONS_BUDGET = 2_500_000;
 
 /** False if one condition is false; otherwise the errors of those that cannot be evaluated, or true. Conditions do not see the namespace. */
 export function conditionsHold(
@@ -78,7 +87,11 @@ export function conditionsHold(
 ): boolean | string {
   if (conditions.length === 0) return true;
   const known = { ...variables(), namespaceObject: null };
-  const results = conditions.map(({ expression }) => evaluated(expression, known));
+  const bill = newBill();
+  const results = conditions.flatMap(({ expression }) =>
+    bill.cost > CONDITIONS_BUDGET ? [] : evaluated(expression, known, bill),
+  );
+  if (bill.cost > CONDITIONS_BUDGET) return OUT_OF_BUDGET;
   if (results.some((result) => result.ok && result.value === false)) return false;
   const errors = [...new Set(results.flatMap((result) => (result.ok ? [] : result.error)))];
   return errors.length > 1 ? `[${errors.join(', ')}]` : (errors[0] ?? true);
@@ -88,13 +101,13 @@ export function conditionsHold(
  * Adds the policy's own variables as `variables.x`; each may use those defined before it. A variable is evaluated when it is first read, so
  * that one which makes no sense for this object does no harm.
  */
-export function withOwnVariables(base: Variables, own: readonly NamedExpression[] = []): Variables {
+export function withOwnVariables(base: Variables, own: readonly NamedExpression[] = [], bill = newBill()): Variables {
   let scope = { ...base, variables: {} };
   for (const { name = '', expression = '' } of own) {
     const before = scope;
     let result: CelResult | undefined;
     const get = () => {
-      result ??= evaluateCel(expression, before);
+      result ??= evaluateCel(expression, before, bill);
       return result.ok ? result.value : fail(`composited variable "${name}" fails to evaluate: ${result.error}`);
     };
     const fields = { ...Object.getOwnPropertyDescriptors(before.variables), [name]: { get, enumerable: true } };

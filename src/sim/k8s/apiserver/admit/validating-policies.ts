@@ -2,11 +2,20 @@
  * ValidatingAdmissionPolicies: CEL rules evaluated by the API server itself.
  * @source staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/validating/{dispatcher,validator}.go
  */
+
+import { COST_BUDGET, OUT_OF_BUDGET } from '../../api/cel/cel-words.ts';
 import { notFound } from '../../api/status.ts';
 import type { KubeObject, Status } from '../../api/types.ts';
 import type { Validation } from '../../api/validation/admission-policy.ts';
 import { warn } from '../request.ts';
-import { celVariables, conditionsHold, evaluated, type Variables, withOwnVariables } from './admission-conditions.ts';
+import {
+  celVariables,
+  conditionsHold,
+  evaluated,
+  newBill,
+  type Variables,
+  withOwnVariables,
+} from './admission-conditions.ts';
 import { isNamespaceGone } from './admission-match.ts';
 import { type Admission, annotate, forbid } from './admission-plugin.ts';
 import {
@@ -59,13 +68,19 @@ function run(
   const isMatched = conditionsHold(matchConditions, () => base);
   if (isMatched === false || (isMatched !== true && ignoresFailures(policy))) return [];
   if (isMatched !== true) return enforce(admission, invocation, { expressionIndex: 0, message: isMatched });
-  const variables = withOwnVariables(base, own);
+  const bill = newBill();
+  const variables = withOwnVariables(base, own, bill);
   const failures = validations.flatMap((validation, expressionIndex): Failure[] => {
-    const result = evaluated(validation.expression, variables);
+    if (bill.cost > COST_BUDGET) return [];
+    const result = evaluated(validation.expression, variables, bill);
     if (!result.ok) return ignoresFailures(policy) ? [] : [{ expressionIndex, message: result.error }];
     if (result.value === true) return [];
     return [{ expressionIndex, message: messageOf(validation, variables), reason: validation.reason }];
   });
+  if (bill.cost > COST_BUDGET)
+    return ignoresFailures(policy)
+      ? []
+      : enforce(admission, invocation, { expressionIndex: 0, message: OUT_OF_BUDGET });
   return [
     ...failures.flatMap((failure) => enforce(admission, invocation, failure)),
     ...collectAnnotations(invocation, variables, annotations),
