@@ -3,6 +3,7 @@ import { jsonSyntaxError } from '../../lib/go-json.ts';
 import type { AppRequest } from '../../lib/network/http.ts';
 import { type HttpRequest, isProxyPath, readQuery } from '../api/http.ts';
 import { withoutOwnHeaders } from '../api/protocols/proxied-headers.ts';
+import { refusingUpgrade } from '../api/protocols/upgrade.ts';
 import { badRequest } from '../api/status.ts';
 
 export function readPlainRequest(given: HttpRequest | AppRequest): HttpRequest {
@@ -12,7 +13,7 @@ export function readPlainRequest(given: HttpRequest | AppRequest): HttpRequest {
   // `kubectl proxy` adds its own credentials and impersonation.
   const { token: added, impersonate } = given as Pick<HttpRequest, 'token' | 'impersonate'>;
   const token = /^Bearer\s+(.+)$/i.exec(headers.get('authorization') ?? '')?.[1] ?? added;
-  const request: HttpRequest = {
+  const asked: HttpRequest = {
     method: (given.method === 'HEAD' ? 'GET' : given.method) as HttpRequest['method'],
     path: mark < 0 ? given.path : given.path.slice(0, mark),
     ...(given.method === 'HEAD' && { isHead: true }),
@@ -22,6 +23,7 @@ export function readPlainRequest(given: HttpRequest | AppRequest): HttpRequest {
     userAgent: headers.get('user-agent') ?? '',
     contentType: headers.get('content-type') ?? 'application/json',
   };
+  const request = refusingUpgrade(asked, headers.get('upgrade'));
   if (isProxyPath(request.path)) {
     const proxied = { method: given.method, path: given.path, headers: withoutOwnHeaders(given.headers) };
     return { ...request, proxied, body: given.body || undefined };

@@ -187,7 +187,10 @@ export const requestMachine = setup({
     proxying: {
       description: 'Relays the request to a kubelet, a pod or an aggregated API.',
       on: {
-        KUBELET: { actions: ({ context, event }) => kubeletAnswered(context.request, event.tag, event.ok, event.body) },
+        KUBELET: {
+          actions: ({ context, event }) =>
+            kubeletAnswered(context.server, context.request, event.tag, event.ok, event.body),
+        },
       },
       always: answered,
     },

@@ -112,11 +112,12 @@ describe('the subresource proxy', () => {
     [`http://${IP}/login`, `${prefix}/login`],
     [`//${IP}:80/login`, `${prefix}/login`],
     [`${prefix}/login`, `${prefix}/login`],
+    ['https://cp-1:6443/login', `${prefix}/login`],
     ['login', 'login'],
     ['https://example.com/login', 'https://example.com/login'],
   ])('rewrites %s to %s in redirects and in the links of HTML', (url, rewritten) => {
     const passed = (headers: Record<string, string>) =>
-      proxiedAnswer(request, `${IP}:80`, { status: 200, headers, body: `<a href="${url}" title="/x">` });
+      proxiedAnswer(request, [`${IP}:80`, 'cp-1:6443'], { status: 200, headers, body: `<a href="${url}" title="/x">` });
     expect(passed({ location: url }).headers).toEqual({ location: rewritten });
     expect(passed({ 'content-type': 'text/html; charset=utf-8' }).body).toBe(`<a href="${rewritten}" title="/x">`);
     expect(passed({ 'content-type': 'text/plain' }).body).toBe(`<a href="${url}" title="/x">`);

@@ -1,6 +1,7 @@
 /** Converts between the bytes of real HTTP clients and the simulation's plain data, for components of the control plane and nodes. */
 import type { HttpRequest, HttpResponse } from '../../../../sim/k8s/api/http.ts';
 import { BODY_LIMIT } from '../../../../sim/k8s/api/http.ts';
+import { refusingUpgrade } from '../../../../sim/k8s/api/protocols/upgrade.ts';
 import { methodNotAllowed, requestEntityTooLarge } from '../../../../sim/k8s/api/status.ts';
 import { textOf } from '../../../../sim/lib/bytes.ts';
 import { readBody } from './body.ts';
@@ -34,7 +35,7 @@ export function componentCall(
   const parsed = parseRequest(method, url, headers);
   const { form, isPretty } = parsed ?? { form: PLAIN_FORM, isPretty: true };
   return {
-    request: parsed === undefined ? undefined : withBody(parsed, headers['content-type'] ?? '', body),
+    request: parsed && refusingUpgrade(withBody(parsed, headers['content-type'] ?? '', body), headers['upgrade']),
     streams: parsed?.streams !== undefined,
     answerOf(reply) {
       const isForPeople = isPretty || parsed?.request.path === '/version';

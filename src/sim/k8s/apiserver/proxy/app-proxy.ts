@@ -4,6 +4,7 @@
  * @source pkg/registry/core/pod/strategy.go ResourceLocation, pkg/registry/core/service/storage/storage.go ResourceLocation
  */
 
+import { joinHostPort } from '../../../lib/address.ts';
 import type { AppRequest } from '../../../lib/network/http.ts';
 import { type HttpResponse, queryText } from '../../api/http.ts';
 import { withoutOwnHeaders } from '../../api/protocols/proxied-headers.ts';
@@ -55,6 +56,7 @@ export function proxyToAddress(server: Server, request: ApiRequest, address: str
     method,
     path: `${path.slice(prefix.length) || '/'}${search}`,
     headers: {
+      Host: ownHost(server),
       ...Object.fromEntries(given),
       'X-Forwarded-For': before === undefined ? request.fromIp : `${before}, ${request.fromIp}`,
       'X-Forwarded-Uri': path,
@@ -68,14 +70,19 @@ export function proxyToAddress(server: Server, request: ApiRequest, address: str
 }
 
 /** The backend's answer, with its redirect and the links of a page leading through the proxy again. */
-export function proxiedAnswer(request: ApiRequest, address: string, response: HttpResponse): HttpResponse {
+export function proxiedAnswer(request: ApiRequest, addresses: readonly string[], response: HttpResponse): HttpResponse {
   const { status, body } = response;
   const headers = withoutOwnHeaders(response.headers);
-  const rewrite = (url: string) => throughProxy(url, proxyPrefix(request), address);
+  const rewrite = (url: string) => throughProxy(url, proxyPrefix(request), addresses);
   const { location, 'content-type': type = '' } = headers;
   if (location) return { status, body, headers: { ...headers, location: rewrite(location) } };
   const isPage = type.split(';')[0]?.trim() === 'text/html' && typeof body === 'string';
   return { status, headers, body: isPage ? withLinks(body, rewrite) : body };
+}
+
+/** The `Host` of a client that calls the server at its advertised address. */
+export function ownHost({ me: { options } }: Server): string {
+  return joinHostPort(options.advertiseAddress, options.securePort);
 }
 
 /** The path up to and including `/proxy`. */

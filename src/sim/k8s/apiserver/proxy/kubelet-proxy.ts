@@ -26,7 +26,7 @@ import { forwardedAnswer } from '../aggregate/aggregation-proxy.ts';
 import type { ApiRequest, Server } from '../memory.ts';
 import { answer, refuse } from '../request.ts';
 import { cached } from '../watch/watch-cache.ts';
-import { proxiedAnswer, proxyToAddress, proxyToApp, targetOf } from './app-proxy.ts';
+import { ownHost, proxiedAnswer, proxyToAddress, proxyToApp, targetOf } from './app-proxy.ts';
 
 export interface KubeletTag {
   readonly kind: 'kubelet';
@@ -84,12 +84,18 @@ function wrongLogOptions(pod: string, query: Readonly<Record<string, string>>): 
 }
 
 /** Handles the kubelet's answer or failure. */
-export function kubeletAnswered(request: ApiRequest, tag: KubeletTag, ok: boolean, bodyOrError: unknown): undefined {
+export function kubeletAnswered(
+  server: Server,
+  request: ApiRequest,
+  tag: KubeletTag,
+  ok: boolean,
+  bodyOrError: unknown,
+): undefined {
   if (tag.subresource === 'apis') return forwardedAnswer(request, ok, bodyOrError);
   if (ok) {
     const response = bodyOrError as HttpResponse;
     const { status, body } = response;
-    if (tag.address !== undefined) request.answer = proxiedAnswer(request, tag.address, response);
+    if (tag.address !== undefined) request.answer = proxiedAnswer(request, [tag.address, ownHost(server)], response);
     else if (tag.subresource !== 'log' || status < 300 || typeof body !== 'string') request.answer = response;
     else refuse(request, passedOn(status, body, { group: '', resource: 'pods/log' }, request.attributes.name));
     return;

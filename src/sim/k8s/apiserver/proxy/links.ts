@@ -34,12 +34,12 @@ export function withLinks(html: string, rewrite: (url: string) => string): strin
 
 /**
  * Puts the proxy's path before an absolute path. Relative links and links to other hosts stay.
- * @param address  of the backend: `10.244.1.3:80`
+ * @param addresses  of the backend and of the API server: `10.244.1.3:80`
  */
-export function throughProxy(url: string, prefix: string, address: string): string {
+export function throughProxy(url: string, prefix: string, addresses: readonly string[]): string {
   const [origin = '', host] = /^(?:https?:)?\/\/([^/?#]*)/.exec(url) ?? [];
   const path = url.slice(origin.length);
-  const isElsewhere = host !== undefined && host !== address && `${host}:80` !== address;
+  const isElsewhere = host !== undefined && !addresses.includes(host) && !addresses.includes(`${host}:80`);
   if (isElsewhere || !path.startsWith('/')) return url;
   return path.startsWith(prefix) ? path : prefix + path;
 }
