@@ -88,7 +88,7 @@ export function pathOf(resource: Resource, namespace: string, name = '', subreso
 /** Resources of an aggregated discovery document (`APIGroupDiscoveryList`). */
 export function fromAggregated(list: unknown): Resource[] {
   return objects(list, 'items').flatMap((group) =>
-    objects(group, 'versions').flatMap((version) =>
+    currentVersions(group).flatMap((version) =>
       objects(version, 'resources').map((entry) => ({
         group: text(entry, 'responseKind', 'group') || text(group, 'metadata', 'name'),
         version: text(version, 'version'),
@@ -105,13 +105,16 @@ export function fromAggregated(list: unknown): Resource[] {
   );
 }
 
-/** The group versions of an APIGroupList (`apps/v1`, `batch/v1`, …), with each group's preferred version first. */
-export function groupVersionsOf(groups: unknown): string[] {
-  return objects(groups, 'groups').flatMap((group) => {
-    const preferred = text(group, 'preferredVersion', 'groupVersion');
-    const all = objects(group, 'versions').map((each) => text(each, 'groupVersion'));
-    return [preferred, ...all.filter((each) => each !== preferred)].filter((each) => each !== '');
-  });
+/** The group versions of an aggregated discovery document: `apps/v1`, `batch/v1`, … */
+export function groupVersionsOf(list: unknown): string[] {
+  return objects(list, 'items').flatMap((group) =>
+    currentVersions(group).map((each) => `${text(group, 'metadata', 'name')}/${text(each, 'version')}`),
+  );
+}
+
+/** A version is stale while the server of its APIService does not answer, and kubectl then leaves it out. */
+function currentVersions(group: JsonObject): readonly JsonObject[] {
+  return objects(group, 'versions').filter((each) => text(each, 'freshness') !== 'Stale');
 }
 
 /** The resource of a built-in kind, known without asking the server. */

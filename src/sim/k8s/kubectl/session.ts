@@ -19,7 +19,7 @@ import { logPrefix, urlOf, withRequestLog } from './request-log.ts';
 import { catching, type Task } from './task.ts';
 
 const sixHoursMs = 6 * 3600 * 1000;
-const aggregatedAccept =
+export const aggregatedAccept =
   'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,' +
   'application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList,application/json';
 

@@ -8,7 +8,7 @@ import { apiVersionOf, groupVersionsOf, pathOf, type Resource } from '../discove
 import { KubectlError, usageError } from '../errors.ts';
 import { outputPrinter } from '../output/printers.ts';
 import { toYaml } from '../output/yaml.ts';
-import { type Session, withoutStatusBody } from '../session.ts';
+import { aggregatedAccept, type Session, withoutStatusBody } from '../session.ts';
 import type { Subcommand } from '../subcommand.ts';
 import type { Task } from '../task.ts';
 import { clusterInfoDumpCommand } from './cluster-dump.ts';
@@ -105,7 +105,7 @@ function* apiVersions(session: Session): Task<undefined> {
   if (session.flags.args.length > 0)
     throw usageError(session.command, `unexpected arguments: [${session.flags.args.join(' ')}]`);
   try {
-    const groups = yield* session.request({ method: 'GET', path: '/apis' });
+    const groups = yield* session.request({ method: 'GET', path: '/apis', headers: { Accept: aggregatedAccept } });
     const core = yield* session.request({ method: 'GET', path: '/api' });
     const versions = [...groupVersionsOf(groups), ...list(core, 'versions').map(String)];
     session.out(`${[...new Set(versions)].sort(compareText).join('\n')}\n`);
