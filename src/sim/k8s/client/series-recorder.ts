@@ -27,6 +27,8 @@ export interface SeriesEvent {
   /** `Binding`, `Scheduling`, `Preempting`. */
   readonly action: string;
   readonly note: string;
+  /** A second object, such as the pod that preempts. */
+  readonly related?: ObjectReference | undefined;
 }
 
 /** Carries the key in `seen`. Saved sessions contain the field's name. */
@@ -46,7 +48,7 @@ export function recordSeriesEvent(
   client: ApiClient,
   io: Io,
   about: ObjectReference,
-  { type, reason, action, note }: SeriesEvent,
+  { type, reason, action, note, related }: SeriesEvent,
 ): void {
   io.note(note);
   dropStale(recorder.seen, ({ writtenAt }) => io.now - writtenAt > STALE_US);
@@ -87,6 +89,7 @@ export function recordSeriesEvent(
     type,
     eventTime: time,
     action,
+    ...(related && { related }),
     reportingComponent: recorder.controller,
     reportingInstance: recorder.instance,
   };

@@ -65,6 +65,7 @@ export interface BindingCycle {
 export interface Preemption {
   readonly node: string;
   readonly schedulerName: string;
+  readonly preemptor?: ObjectReference;
   /** By pod key, until the API server has accepted the deletion. */
   readonly victims: Map<string, ObjectReference>;
 }

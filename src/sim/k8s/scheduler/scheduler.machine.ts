@@ -247,7 +247,13 @@ function preemptVictims({ context: { me, io } }: Args): void {
   );
   for (const victim of waiting) {
     const note = `Preempted by pod ${pod.key} on node ${node} (in kube-scheduler memory).`;
-    const event = { type: 'Normal', reason: 'Preempted', action: 'Preempting', note } as const;
+    const event = {
+      type: 'Normal',
+      reason: 'Preempted',
+      action: 'Preempting',
+      note,
+      related: referenceTo(pod.info.pod),
+    } as const;
     recordSchedulerEvent(me, io, pod.info.pod.spec.schedulerName, referenceTo(victim.pod), event);
     sendToBinding(me, io, victim.key, { type: 'FAILED', error: `${VOLUMES_FAILED}: context canceled` });
   }

@@ -107,7 +107,7 @@ export function preempt(me: Scheduler, io: Io, pod: PodInfo, node: string, chose
   if (victims.length === 0) return;
   const schedulerName = pod.pod.spec.schedulerName ?? DEFAULT_SCHEDULER_NAME;
   const references = new Map(victims.map((victim) => [victim.key, referenceTo(victim.pod)]));
-  me.preemptions.set(pod.key, { node, schedulerName, victims: references });
+  me.preemptions.set(pod.key, { node, schedulerName, preemptor: referenceTo(pod.pod), victims: references });
   const condition: Condition = {
     type: 'DisruptionTarget',
     status: 'True',
@@ -132,7 +132,13 @@ export function handleVictimReply(me: Scheduler, io: Io, tag: VictimTag, reply: 
   preemption.victims.delete(tag.victim);
   if (reply.ok) {
     const note = `Preempted by pod ${tag.preemptor} on node ${preemption.node}`;
-    const event = { type: 'Normal', reason: 'Preempted', action: 'Preempting', note } as const;
+    const event = {
+      type: 'Normal',
+      reason: 'Preempted',
+      action: 'Preempting',
+      note,
+      related: preemption.preemptor,
+    } as const;
     recordSchedulerEvent(me, io, preemption.schedulerName, victim, event);
   }
   if (preemption.victims.size > 0) return;

@@ -80,6 +80,9 @@ describe('kube-scheduler', () => {
     expect(plane.pod('small')).toBeUndefined();
     expect(plane.pod('important').spec.nodeName).toBe('node-1');
     expect(plane.events('Preempted')).toEqual(['Preempted by pod uid-important on node node-1']);
+    expect(plane.objects('/api/v1/events').flatMap((each) => each['related'] ?? [])).toMatchObject([
+      { name: 'important' },
+    ]);
     expect(plane.events('FailedScheduling')).toEqual([
       '0/1 nodes are available: 1 Insufficient cpu. preemption: found a potential placement for pod on node node-1, preempting 1 victims',
     ]);

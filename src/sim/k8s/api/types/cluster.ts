@@ -82,6 +82,7 @@ export interface KubeEvent extends Typed<'Event'> {
   readonly count?: Opt<number>;
   readonly type?: Opt<string>;
   readonly action?: Opt<string>;
+  readonly related?: Opt<ObjectReference>;
   readonly reportingComponent?: Opt<string>;
   readonly reportingInstance?: Opt<string>;
   readonly series?: Opt<{ readonly count: number; readonly lastObservedTime: string }>;
