@@ -53,6 +53,8 @@ function syntaxProblem(source: string): string | undefined {
 
 function violations(schema: unknown, values: Values): string {
   checkDepth(schema, MAX_NESTING, 'levels of nesting in values.schema.json');
+  if (hasInexactNumber(schema) && hasInexactNumber(plainData(values)))
+    throw new LimitError('comparing integers above 2^53 with values.schema.json');
   try {
     const document = new SchemaDocument('file:///values.schema.json', schema);
     const failures = document.validate(plainData(values));
@@ -61,4 +63,10 @@ function violations(schema: unknown, values: Values): string {
     if (!(error instanceof InvalidSchemaError)) throw error;
     return error.failures === undefined ? error.message : `${error.message}\n${failuresText(error.failures)}`;
   }
+}
+
+/** Helm compares numbers exactly. Ours are rounded from 2^53 on, which matters only if both sides of a comparison are that large. */
+function hasInexactNumber(value: unknown): boolean {
+  if (typeof value === 'number') return Math.abs(value) > Number.MAX_SAFE_INTEGER;
+  return typeof value === 'object' && value !== null && Object.values(value).some(hasInexactNumber);
 }

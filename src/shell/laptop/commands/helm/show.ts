@@ -14,6 +14,7 @@ import { perform } from '../../gateway/perform.ts';
 import { type Chart, chartName, definitionsOf, isVersion, loadChart } from './chart.ts';
 import { HelmError, NotSimulated } from './errors.ts';
 import { mergeMaps, type Values } from './merge-maps.ts';
+import { builtInChartOf } from './repositories/chart-files.ts';
 import { givenValues, readChart } from './repositories/chart-source.ts';
 import { processDependencies } from './repositories/dependencies.ts';
 import type { HelmRun } from './run.ts';
@@ -30,8 +31,9 @@ export async function show(run: HelmRun): Promise<void> {
   const isAll = what === 'all';
   const parts: string[] = [];
   if (isAll || what === 'chart') parts.push(toYaml(chart.metadata));
+  const lacking = builtInChartOf(chart) === undefined ? '' : '# not simulated: the other values of the real chart\n';
   if ((isAll || what === 'values') && chart.valuesText !== undefined)
-    parts.push(`${isAll ? '---\n' : ''}${chart.valuesText}`);
+    parts.push(`${isAll ? '---\n' : ''}${lacking}${chart.valuesText}`);
   const readme = chart.files.find((file) => /^readme(\.md|\.txt)?$/i.test(file.name));
   if ((isAll || what === 'readme') && readme !== undefined) parts.push(`${isAll ? '---\n' : ''}${readme.data}`);
   if (isAll || what === 'crds')

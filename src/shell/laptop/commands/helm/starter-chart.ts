@@ -84,6 +84,19 @@ ingress:
       paths:
         - path: /
           pathType: ImplementationSpecific
+httpRoute:
+  enabled: false
+  annotations: {}
+  parentRefs:
+    - name: gateway
+      sectionName: http
+  hostnames:
+    - chart-example.local
+  rules:
+    - matches:
+        - path:
+            type: PathPrefix
+            value: /headers
 `;
 
 const HELPERS = `${namedTemplates('NAME')}
@@ -216,6 +229,22 @@ spec:
 {{- end }}
 `;
 
+const ROUTE = `{{- $route := .Values.httpRoute }}
+{{- $backend := dict "name" (include "NAME.fullname" .) "port" .Values.service.port "weight" 1 }}
+{{- if $route.enabled -}}
+${head('gateway.networking.k8s.io/v1', 'HTTPRoute')}
+  {{- if $route.annotations }}
+  annotations: {{- toYaml $route.annotations | nindent 4 }}
+  {{- end }}
+spec:
+  {{- pick $route "parentRefs" "hostnames" | toYaml | nindent 2 }}
+  rules:
+    {{- range $rule := $route.rules }}
+    - {{ set (pick $rule "matches" "filters") "backendRefs" (list $backend) | toYaml | indent 6 | trim }}
+    {{- end }}
+{{- end }}
+`;
+
 const NOTES = `The application answers inside of the cluster at http://{{ template "NAME.fullname" . }}.{{ .Release.Namespace }}:{{ .Values.service.port }}
 {{- range .Values.ingress.enabled | ternary .Values.ingress.hosts list }}
 and from outside at http{{ if $.Values.ingress.tls }}s{{ end }}://{{ .host }}
@@ -245,6 +274,7 @@ const FILES = {
   'templates/service.yaml': SERVICE,
   'templates/serviceaccount.yaml': ACCOUNT,
   'templates/hpa.yaml': AUTOSCALER,
+  'templates/httproute.yaml': ROUTE,
   'templates/ingress.yaml': INGRESS,
   'templates/NOTES.txt': NOTES,
   'templates/tests/test-connection.yaml': TEST,
