@@ -131,7 +131,7 @@ function notAManifest(file: string, content: string): string | undefined {
   const value = unlessBroken(() => parseYaml(content));
   if (value === undefined || value === null) return undefined;
   if (isKustomization(file, content))
-    return 'a kustomization is not built here; to check its result: kubectl kustomize DIR | k8s-descompuesto check -f -';
+    return 'not simulated: building a kustomization; to check its result: kubectl kustomize DIR | k8s-descompuesto check -f -';
   const items = [value].flat();
   const isChart = fileNameOf(file) === 'Chart.yaml' && text(value, 'kind') === '';
   const looksLikeOne = items.some(

@@ -24,8 +24,9 @@ export function meetLimitsOfWrite(
   if (wasEdited) io.endLimits(metadata.uid ?? '');
   // A controller that only adds or removes a finalizer gets warnings about what it has not written.
   const ofSpec = (old === undefined || wasEdited) && !metadata.deletionTimestamp ? warnings : [];
-  // Kubernetes' own controllers also record an Event.
-  const status = kind.custom !== undefined && 'status' in object ? [JSON.stringify(object.status) ?? ''] : [];
+  // Kubernetes' own controllers also record an Event, but a failing autoscaler has soon used up those that it may send.
+  const isRead = kind.custom !== undefined || kind.plural === 'horizontalpodautoscalers';
+  const status = isRead && 'status' in object ? [JSON.stringify(object.status) ?? ''] : [];
   for (const text of [...ofSpec, ...status]) io.meetLimit(text, { object: referenceTo(kind.kind, metadata) });
 }
 

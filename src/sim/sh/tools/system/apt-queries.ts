@@ -14,12 +14,25 @@ function installedLike(run: ShellRun, database: PackageDatabase, patterns: reado
   );
 }
 
+/** A real system may have or offer a package that we know nothing about. @returns the exit status, if one is named */
+function refuseUnknown(run: ShellRun, database: PackageDatabase, patterns: readonly string[]): number | undefined {
+  const unknown = patterns.find(
+    (each) =>
+      !each.startsWith('-') &&
+      installedLike(run, database, [each]).length === 0 &&
+      database.offers(run, each) === undefined,
+  );
+  return unknown === undefined ? undefined : notSimulated(run, `the package ${unknown}`);
+}
+
 export function listPackages(
   run: ShellRun,
   database: PackageDatabase,
   patterns: readonly string[],
   options: ToolOptions,
 ): number {
+  const refused = refuseUnknown(run, database, patterns);
+  if (refused !== undefined) return refused;
   const newer = new Map(upgradable(run, database).map(({ name, offer }) => [name, offer?.version]));
   write(run, `Listing...${hasTerminal(run, 1) ? ' Done' : ''}\n`);
   for (const { name, version } of installedLike(run, database, patterns)) {
@@ -43,7 +56,8 @@ function byVerb(verbs: Readonly<Record<string, Query>>): Tool {
       const database = run.io.packages;
       const query = Object.hasOwn(verbs, verb) ? verbs[verb] : undefined;
       if (database === undefined) return notSimulated(run, tool);
-      return query === undefined ? notSimulated(run, `${tool} ${verb}`.trim()) : query(run, database, names);
+      if (query === undefined) return notSimulated(run, `${tool} ${verb}`.trim());
+      return refuseUnknown(run, database, names) ?? query(run, database, names);
     },
   };
 }
