@@ -48,6 +48,7 @@ function ignoredBy(name: string, config: PluginConfig): string[] {
   const { args, options } = config;
   if (name === 'rewrite') return rewriteRuleOf(config) === undefined ? [[...args, ...options.flat()].join(' ')] : [];
   if (name === 'log' || name === 'errors') return [...args, ...options.map((words) => words.join(' '))];
+  if (name === 'cache') return options.flatMap(([option]) => (option === 'serve_stale' ? option : []));
   const notSimulated = OPTIONS[name]?.[1].split(' ') ?? [];
   return [
     ...(name === 'forward' ? args.filter((word) => word.startsWith('tls://')) : []),

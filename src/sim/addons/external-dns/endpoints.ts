@@ -2,6 +2,7 @@
 import type { Ingress, ObjectMeta, Service } from '../../k8s/api/types.ts';
 import { type GoType, int, map, pointer, STRING, slice, struct } from '../../lib/go-unmarshal.ts';
 import { isIpv4 } from '../../lib/network/resolver.ts';
+import { durationMs } from '../../lib/time/time.ts';
 
 /** A record as ExternalDNS and its webhooks exchange it. @source external-dns:endpoint/endpoint.go */
 export interface Endpoint {
@@ -32,12 +33,17 @@ export const ENDPOINTS: GoType<readonly Endpoint[]> = slice(
 
 const PREFIX = 'external-dns.alpha.kubernetes.io/';
 const WEBHOOK_PREFIX = `${PREFIX}webhook-`;
+const NAME_ANNOTATIONS = ['hostname', 'internal-hostname'];
+const SIMULATED_ANNOTATIONS = [...NAME_ANNOTATIONS, 'target', 'ttl', 'controller', 'set-identifier'];
 
 export function serviceEndpoints(services: readonly Service[]): Endpoint[] {
-  const all = services.flatMap(({ metadata, spec, status }) => {
-    if (spec.type !== 'LoadBalancer') return [];
-    return endpointsOf('service', metadata, hostnamesOf(metadata), targetsOf(metadata, status?.loadBalancer?.ingress));
-  });
+  const all = services.flatMap((service) =>
+    NAME_ANNOTATIONS.flatMap((annotation) => {
+      const { metadata } = service;
+      const targets = targetsOf(metadata, addressesOf(service, annotation === 'internal-hostname'));
+      return endpointsOf('service', metadata, listOf(metadata, annotation), targets);
+    }),
+  );
   // Services that ask for the same name share it.
   const merged = new Map<string, Endpoint>();
   for (const each of all) {
@@ -49,14 +55,47 @@ export function serviceEndpoints(services: readonly Service[]): Endpoint[] {
   return [...merged.values()];
 }
 
+/** @param isInternal  for a name that stands for the cluster IP */
+function addressesOf({ spec, status }: Service, isInternal: boolean): readonly string[] {
+  const external = spec.externalIPs ?? [];
+  if (spec.type === 'ExternalName') return external.length > 0 ? external : [spec.externalName ?? ''];
+  if (needsNodesOrPods(spec)) return [];
+  if (isInternal) return [spec.clusterIP ?? ''];
+  if (spec.type !== 'LoadBalancer') return [];
+  return external.length > 0 ? external : balancerAddresses(status?.loadBalancer?.ingress);
+}
+
+function needsNodesOrPods({ type, clusterIP }: Service['spec']): boolean {
+  return type === 'NodePort' || clusterIP === 'None';
+}
+
+/** What a Service asks for in vain, besides its annotations. */
+export function absentRecords({ metadata, spec }: Service): string[] {
+  const hasName = NAME_ANNOTATIONS.some((annotation) => listOf(metadata, annotation).length > 0);
+  const isAbsent = hasName && needsNodesOrPods(spec) && listOf(metadata, 'target').length === 0;
+  return isAbsent ? ["ExternalDNS's records for a headless Service or one of type NodePort"] : [];
+}
+
+export function absentAnnotations({ annotations }: ObjectMeta): string[] {
+  return Object.keys(annotations ?? {})
+    .filter((key) => key.startsWith(PREFIX) && !key.startsWith(WEBHOOK_PREFIX))
+    .filter((key) => !SIMULATED_ANNOTATIONS.includes(key.slice(PREFIX.length)))
+    .map((key) => `the annotation ${key}`);
+}
+
 export function ingressEndpoints(ingresses: readonly Ingress[]): Endpoint[] {
   return ingresses.flatMap(({ metadata, spec, status }) => {
     const hosts = [
       ...(spec.rules?.flatMap(({ host }) => host ?? []) ?? []),
       ...(spec.tls?.flatMap((each) => each.hosts ?? []) ?? []),
-      ...hostnamesOf(metadata),
+      ...listOf(metadata, 'hostname'),
     ];
-    return endpointsOf('ingress', metadata, hosts, targetsOf(metadata, status?.loadBalancer?.ingress));
+    return endpointsOf(
+      'ingress',
+      metadata,
+      hosts,
+      targetsOf(metadata, balancerAddresses(status?.loadBalancer?.ingress)),
+    );
   });
 }
 
@@ -70,13 +109,13 @@ function listOf(metadata: ObjectMeta, annotation: string): string[] {
     .filter((each) => each !== '');
 }
 
-function hostnamesOf(metadata: ObjectMeta): string[] {
-  return listOf(metadata, 'hostname');
+function balancerAddresses(places: Addresses | null | undefined): string[] {
+  return places?.flatMap(({ ip, hostname }) => ip || hostname || []) ?? [];
 }
 
-function targetsOf(metadata: ObjectMeta, places: Addresses | null | undefined): string[] {
+function targetsOf(metadata: ObjectMeta, own: readonly string[]): readonly string[] {
   const wanted = listOf(metadata, 'target');
-  return wanted.length > 0 ? wanted : (places?.flatMap(({ ip, hostname }) => ip || hostname || []) ?? []);
+  return wanted.length > 0 ? wanted : own;
 }
 
 function endpointsOf(
@@ -85,7 +124,8 @@ function endpointsOf(
   hosts: readonly string[],
   targets: readonly string[],
 ): Endpoint[] {
-  const ttl = Number(metadata.annotations?.[`${PREFIX}ttl`] ?? 0);
+  const ttlText = metadata.annotations?.[`${PREFIX}ttl`] ?? '';
+  const ttl = Math.floor((durationMs(ttlText) ?? Number(ttlText) * 1_000) / 1_000);
   const controller = metadata.annotations?.[`${PREFIX}controller`] ?? 'dns-controller';
   if (controller !== 'dns-controller') return [];
   const labels = { resource: `${kind}/${metadata.namespace}/${metadata.name}` };

@@ -18,7 +18,15 @@ import { pow } from '../../lib/engine/more-math.ts';
 import { STRING, slice, struct, unmarshal } from '../../lib/go-unmarshal.ts';
 import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { type ContextArgs, clientEvent, exitCleanly, type HttpEvent } from '../shared/program.ts';
-import { ENDPOINTS, type Endpoint, ingressEndpoints, serviceEndpoints } from './endpoints.ts';
+import { reportLimit } from '../shared/unsimulated.ts';
+import {
+  absentAnnotations,
+  absentRecords,
+  ENDPOINTS,
+  type Endpoint,
+  ingressEndpoints,
+  serviceEndpoints,
+} from './endpoints.ts';
 import { type Options, readOptions } from './options.ts';
 import { type Changes, isBelow, planChanges } from './plan.ts';
 
@@ -186,10 +194,11 @@ function compare(context: Ctx, existing: readonly Endpoint[]): void {
   const { me, io } = context;
   const { options, domains = [] } = me;
   if (options === undefined) return;
-  const wanted = [
-    ...serviceEndpoints([...me.caches.service.objects.values()]),
-    ...ingressEndpoints([...me.caches.ingress.objects.values()]),
-  ];
+  const [services, ingresses] = [[...me.caches.service.objects.values()], [...me.caches.ingress.objects.values()]];
+  for (const service of services) for (const what of absentRecords(service)) reportLimit(io, service, what);
+  for (const object of [...services, ...ingresses])
+    for (const what of absentAnnotations(object.metadata)) reportLimit(io, object, what);
+  const wanted = [...serviceEndpoints(services), ...ingressEndpoints(ingresses)];
   const served = wanted.filter(
     ({ dnsName }) => domains.length === 0 || domains.some((domain) => isBelow(dnsName, domain)),
   );

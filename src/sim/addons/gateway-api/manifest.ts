@@ -50,17 +50,24 @@ const headerName = { ...text, maxLength: 256, pattern: "^[A-Za-z0-9!#$%&'*+\\-.^
 const controllerName = { ...objectName, pattern: `^${LABELS}\\/[A-Za-z0-9\\/\\-._~%!$&'()*+,;=:]+$` };
 /** The fields, if the API's version v1.`minor` has them. @param first  the minor version that added them to the standard channel */
 const since = (first: number, minor: number, fields: object) => (minor < first ? {} : fields);
-const backend = object(
-  {
-    ...reference,
-    group: standard(reference.group, ''),
-    kind: standard(reference.kind, 'Service'),
-    port,
-    weight: standard({ ...number, minimum: 0, maximum: 1_000_000 }, 1),
-    filters: list(any, 16),
-  },
-  ['name'],
-);
+const NAMES_PORT = "has(self.port) || self.kind != 'Service' || self.group != ''";
+const backend = (more: object = {}) =>
+  withValidation(
+    object(
+      { ...reference, group: standard(reference.group, ''), kind: standard(reference.kind, 'Service'), port, ...more },
+      ['name'],
+    ),
+    NAMES_PORT,
+    'Must have port for Service reference',
+  );
+const weight = standard({ ...number, minimum: 0, maximum: 1_000_000 }, 1);
+const texts = (maxProperties: number) => ({ type: 'object', additionalProperties: text, maxProperties });
+const localReference = object({ group: reference.group, kind: reference.kind, name: objectName }, [
+  'group',
+  'kind',
+  'name',
+]);
+const infrastructure = object({ labels: texts(8), annotations: texts(8), parametersRef: localReference });
 const parent = (minor: number) =>
   object(
     {
@@ -87,7 +94,7 @@ const listener = object(
           'name',
         ]),
       ),
-      options: any,
+      options: texts(16),
     }),
     allowedRoutes: standard(
       object({
@@ -129,13 +136,19 @@ const cors = object({
   exposeHeaders: list(headerName, 64),
   maxAge: standard({ ...number, minimum: 1 }, 5),
 });
+const mirroredShare = {
+  percent: { ...number, minimum: 0, maximum: 100 },
+  fraction: object({ numerator: { ...number, minimum: 0 }, denominator: standard({ ...number, minimum: 1 }, 100) }, [
+    'numerator',
+  ]),
+};
 const filter = (minor: number) =>
   object(
     {
       type: choice(...Object.keys(FILTER_FIELDS).filter((type) => type !== 'CORS' || minor >= 5)),
       requestHeaderModifier: headers,
       responseHeaderModifier: headers,
-      requestMirror: any,
+      requestMirror: object({ backendRef: backend(), ...since(3, minor, mirroredShare) }, ['backendRef']),
       cors,
       requestRedirect: object({
         scheme: choice('http', 'https'),
@@ -149,7 +162,6 @@ const filter = (minor: number) =>
     },
     ['type'],
   );
-const NAMES_PORT = "has(self.port) || self.kind != 'Service' || self.group != ''";
 const ANY_PATH = { type: 'PathPrefix', value: '/' };
 const rule = (minor: number) =>
   object({
@@ -178,7 +190,7 @@ const rule = (minor: number) =>
       [{ path: ANY_PATH }],
     ),
     filters: withRules(list(withRules(filter(minor), FILTER_RULES), 16), FILTERS_RULES),
-    backendRefs: list(withValidation(backend, NAMES_PORT, 'Must have port for Service reference'), 16),
+    backendRefs: list(backend({ weight, filters: list(filter(minor), 16) }), 16),
     ...since(2, minor, { timeouts: object({ request: duration, backendRequest: duration }) }),
   });
 const REDIRECTS_OR_FORWARDS =
@@ -252,7 +264,7 @@ export function gatewayApiObjects(version: string): KubeObject[] {
           gatewayClassName: objectName,
           listeners: withRules(filled(list(withRules(listener, LISTENER_RULES), 64)), LISTENERS_RULES),
           addresses,
-          ...since(2, minor, { infrastructure: any }),
+          ...since(2, minor, { infrastructure }),
           ...since(5, minor, { allowedListeners: any, tls }),
         },
         ['gatewayClassName', 'listeners'],

@@ -116,7 +116,7 @@ export function serveRequest(me: HttpProxy, io: Io, event: RequestEvent<AppReque
     if (outcome.response.status === 413) {
       const host = request.headers?.['Host'] ?? '';
       io.log(
-        `${formatDate(io.wallMs(), ERROR_TIME)} [error] 29#29: *${me.requests} client intended to send too large body: ${request.body?.length} bytes, client: ${fromIp}, server: ${host}, request: "${request.method} ${request.path} HTTP/1.1", host: "${host}"`,
+        `${formatDate(io.wallMs(), ERROR_TIME)} [error] 29#29: *${me.requests} client intended to send too large body: ${request.body?.length} bytes, client: ${fromIp}, server: ${host.replace(/:\d+$/, '')}, request: "${request.method} ${request.path} HTTP/1.1", host: "${host}"`,
       );
     }
     reply(me, io, client, outcome.response, outcome.upstream ?? '', '-');
@@ -191,7 +191,7 @@ export function forwardAnswered(me: HttpProxy, io: Io, tag: Forwarded, event: Re
   const host = request.headers?.['Host'] ?? '';
   const line = `"${request.method} ${request.path} HTTP/1.1"`;
   io.log(
-    `${formatDate(io.wallMs(), ERROR_TIME)} [error] 29#29: *${me.requests} ${why}, client: ${fromIp}, server: ${host}, request: ${line}, upstream: "http://${address}${request.path}", host: "${host}"`,
+    `${formatDate(io.wallMs(), ERROR_TIME)} [error] 29#29: *${me.requests} ${why}, client: ${fromIp}, server: ${host.replace(/:\d+$/, '')}, request: ${line}, upstream: "http://${address}${request.path}", host: "${host}"`,
   );
   const failures = (tag.failures ?? 0) + 1;
   // With too few pods, one that did not answer the SYN gets the remaining tries.

@@ -32,6 +32,8 @@ const SOMETIMES_EMPTY = new Set([
     workqueue_depth workqueue_retries_total`.split(/\s+/),
 ]);
 
+const ONLY_MOST_USED = 'The programs here report only their most used metrics.';
+
 /** An evaluation that adds a warning for each absent metric that a query selects, and for a time whose samples are gone. */
 export function evaluationWithWarnings(me: Prometheus, atMs: number, nowMs: number, warnings: Set<string>): Evaluation {
   const evaluation = evaluationAt(me, atMs);
@@ -50,9 +52,11 @@ export function evaluationWithWarnings(me: Prometheus, atMs: number, nowMs: numb
   const seen = new Set<string>();
   const check = (matchers: readonly Matcher[], fromMs: number) => {
     const name = matchers.find(({ label, op }) => label === '__name__' && op === '=')?.value ?? '';
-    if (!seen.has(name) && isAbsent(name))
-      warnings.add(`not simulated: the metric ${name}. The programs here report only their most used metrics.`);
+    if (!seen.has(name) && isAbsent(name)) warnings.add(`not simulated: the metric ${name}. ${ONLY_MOST_USED}`);
     seen.add(name);
+    const pattern = matchers.find(({ label, op }) => label === '__name__' && op === '=~')?.value;
+    if (pattern !== undefined && PROGRAMS.some(([names, witness]) => names.test(pattern) && exists(witness)))
+      warnings.add(`not simulated: some metrics that ${pattern} may match. ${ONLY_MOST_USED}`);
     if (fromMs < sinceMs) warnings.add(OLD_SAMPLES);
     return matchers;
   };

@@ -62,9 +62,12 @@ export function answerWeb(me: Prometheus, io: Io, request: AppRequest | undefine
         return { status: 405, body: 'Only POST or PUT requests allowed' };
       return reload() ? { status: 200, body: '' } : { status: 500, body: 'failed to reload config: see the log\n' };
     default:
-      return NOT_FOUND;
+      return OTHER_PAGES.test(route) ? { status: 501, body: `not simulated: ${route} of Prometheus\n` } : NOT_FOUND;
   }
 }
+
+/** Pages of the real server that are not simulated. */
+const OTHER_PAGES = /^\/(federate|flags|service-discovery|status|tsdb-status|version|-\/quit|(consoles|debug)\/.*)$/;
 
 function success(data: unknown, warnings: ReadonlySet<string> = new Set()): AppResponse {
   return jsonResponse(200, { status: 'success', data, ...(warnings.size > 0 && { warnings: [...warnings] }) });
@@ -80,6 +83,8 @@ const OTHER_ROUTES =
 
 function answerApi(me: Prometheus, io: Io, route: string, query: Query): AppResponse {
   const label = /^label\/([^/]+)\/values$/.exec(route)?.[1];
+  if ((label !== undefined || route === 'labels') && 'match[]' in query)
+    return failure(501, 'unavailable', `not simulated: match[] in /api/v1/${route}`);
   if (label !== undefined) return success(labelValues(me, io, label));
   switch (route) {
     case 'query':
@@ -229,8 +234,10 @@ function answerSeries(me: Prometheus, io: Io, query: Query): AppResponse {
     const expr = parseQuery(match);
     if (expr.kind !== 'selector')
       return failure(400, 'bad_data', 'invalid parameter "match[]": 1:1: parse error: unexpected expression');
-    const { samples, nowMs } = evaluationAt(me, io.wallMs());
-    return success(samples.latest((expr satisfies Selector).matchers, nowMs).map(({ labels }) => inOrder(labels)));
+    const warnings = new Set<string>();
+    const { samples, nowMs } = evaluationWithWarnings(me, io.wallMs(), io.wallMs(), warnings);
+    const series = samples.latest((expr satisfies Selector).matchers, nowMs).map(({ labels }) => inOrder(labels));
+    return success(series, warnings);
   } catch (problem) {
     if (problem instanceof QueryError)
       return failure(400, 'bad_data', `invalid parameter "match[]": ${problem.message}`);

@@ -1,6 +1,7 @@
 /** Routers: which requests go to which pods, and what is changed on the way. Ingresses and HTTPRoutes both become routers. */
 
 import type { StringMap } from '../../k8s/api/types.ts';
+import { splitHostPort } from '../../lib/address.ts';
 import type { AppRequest } from '../../lib/network/http.ts';
 import { matchesGoRegex } from '../../lib/regex/go-regex.ts';
 import { lowerCaseHeaders } from '../shared/http.ts';
@@ -246,7 +247,8 @@ export function filterRequest(
       const {
         scheme = isTls ? 'https' : 'http',
         hostname = host.replace(/:\d+$/, ''),
-        port,
+        // A redirect without a scheme stays on the request's port.
+        port = requestRedirect.scheme === undefined ? splitHostPort(host).port : undefined,
         statusCode = 302,
         path,
       } = requestRedirect;

@@ -393,7 +393,8 @@ function route(
 ): AppResponse | undefined {
   const { call, body: request, isSecure: isTls, fromIp } = event;
   const secure = options.entryPoints.find(({ name }) => name === point.redirectsTo);
-  const host = (lowerCaseHeaders(request.headers)['host'] ?? '').replace(/:\d+$/, '');
+  const asked = lowerCaseHeaders(request.headers)['host'] ?? '';
+  const host = asked.replace(/:\d+$/, '');
   if (secure !== undefined) {
     const location = `https://${host}${secure.port === 443 || secure.port === 8_443 ? '' : `:${secure.port}`}${request.path}`;
     return { status: 301, headers: { Location: location }, body: 'Moved Permanently' };
@@ -429,8 +430,8 @@ function route(
   };
   const forwarded = {
     'X-Forwarded-For': fromIp,
-    'X-Forwarded-Host': host,
-    'X-Forwarded-Port': isTls ? '443' : '80',
+    'X-Forwarded-Host': asked,
+    'X-Forwarded-Port': asked.slice(host.length + 1) || (isTls ? '443' : '80'),
     'X-Forwarded-Proto': isTls ? 'https' : 'http',
     'X-Forwarded-Server': io.hostname,
     'X-Real-Ip': fromIp,

@@ -35,7 +35,9 @@ export const jmallocEcho: Server = {
   onRequest: (run, incoming) => serveRoutes(run, incoming, { '/': answerJmalloc }),
 };
 
-function answerJmalloc({ me, io }: ServerRun, { request, remote }: HttpCall): HandlerResponse {
+function answerJmalloc({ me, io }: ServerRun, { request, remote, path }: HttpCall): HandlerResponse {
+  if (/websocket/i.test(headerOf(request, 'Upgrade') ?? '') || /\/\.(ws|sse)$/.test(path))
+    return httpError('not simulated: WebSockets and server-sent events', 501);
   const { env } = me;
   if (request.path === '/.ws' || /^websocket$/i.test(headerOf(request, 'Upgrade') ?? ''))
     return httpError('not simulated: WebSockets', 501);

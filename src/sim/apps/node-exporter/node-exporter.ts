@@ -8,6 +8,9 @@ import { totalMemoryBytes } from '../../linux/cgroups/usage.ts';
 import { serveRoutes } from '../shared/go-http.ts';
 import { end, print, type Server, type ServerRun } from '../shared/server.ts';
 
+/** All work counts as the mode `user`. */
+const UNUSED_MODES = ['iowait', 'irq', 'nice', 'softirq', 'steal', 'system'];
+
 const PAGE = '<!DOCTYPE html>\n<title>Node Exporter</title>\n<h1>Node Exporter</h1>\n<a href="/metrics">Metrics</a>\n';
 
 const LOAD_MINUTES = [1, 5, 15];
@@ -42,6 +45,7 @@ function machineMetrics({ io }: ServerRun): string {
   const [upSeconds, busySeconds] = [io.now / SECOND, io.machineCpuTime() / SECOND];
   const cpu = Array.from({ length: cores }, (_, core) => core).flatMap((core) => [
     { labels: { cpu: String(core), mode: 'idle' }, value: Math.max(0, upSeconds - busySeconds / cores) },
+    ...UNUSED_MODES.map((mode) => ({ labels: { cpu: String(core), mode }, value: 0 })),
     { labels: { cpu: String(core), mode: 'user' }, value: busySeconds / cores },
   ]);
   const release = '6.12.48+deb13-amd64';

@@ -1,6 +1,6 @@
 /** Replaces a container's program in the copy of a real cluster: `serve PORT…` answers every request, `exit CODE` ends at once. */
 import { end, httpRequestOf, print, type Server, type ServerRun } from '../shared/server.ts';
-import { logIncoming } from './stand-in.ts';
+import { logIncoming, reportDatagram } from './stand-in.ts';
 
 const NOT_SIMULATED = 'not simulated: the program of this container.';
 
@@ -19,6 +19,7 @@ export const copyStandIn: Server = {
     introduce(run, open.length === 0 ? 'runs' : `listens on ${open.join(', ')}`);
   },
   onRequest(run, incoming) {
+    reportDatagram(run.io, incoming);
     if (httpRequestOf(run, incoming) === undefined) return;
     logIncoming(run.io, run.me.config, incoming);
     const body = `${NOT_SIMULATED} A stand-in answers for ${run.io.hostname}.\n`;

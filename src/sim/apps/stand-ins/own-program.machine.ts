@@ -36,6 +36,7 @@ import {
   logIncoming,
   NOT_SIMULATED,
   print,
+  reportDatagram,
   textResponse,
 } from './stand-in.ts';
 import { joinQueue, newWorkQueue, reviewQueue, type WorkQueue } from './work-queue.ts';
@@ -120,6 +121,7 @@ function serve({ context: { me, io }, event }: Args<'REQUEST'>): void {
   const { call, body } = event;
   const program = describe(io, me.image, me.command);
   if (program.logs === undefined) logIncoming(io, me.config, event);
+  reportDatagram(io, event);
   const isFree = isHttpRequest(body) && isProbe(body);
   if (!isFree) growWithRequest(me, io, program.memoryGrowth);
   const costUs = isFree ? 0 : (settingValue(program.cpuPerRequest, CPU_TIME, me.env) ?? 0);

@@ -32,6 +32,7 @@ import {
   likelyPorts,
   logIncoming,
   NOT_SIMULATED,
+  reportDatagram,
 } from './stand-in.ts';
 
 interface StandInMemory {
@@ -277,6 +278,7 @@ function addPodEvent({ config }: StandInMemory, io: Io, message: string): void {
 function serve({ context: { me, io }, event }: ActionArgs<StandInMemory, StandInEvent, 'REQUEST'>): void {
   const { call, port, body } = event;
   logIncoming(io, me.config, event);
+  reportDatagram(io, event);
   const allowed = allowReview(io, me.image, body);
   if (allowed !== undefined) {
     io.reply(call, allowed);

@@ -3,6 +3,7 @@
 import type { Io } from '../../kernel/io.ts';
 import { writePipe } from '../../kernel/pipe.ts';
 import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
+import { isRawText } from '../../lib/network/raw-text.ts';
 import { formatTime } from '../../lib/time/time.ts';
 import { type ContainerProcessConfig, mainProcessOf } from '../../linux/container/container-process.ts';
 import { type IncomingRequest, isHttpRequest, isProbe } from '../shared/server.ts';
@@ -36,6 +37,14 @@ export function allowReview(io: Io, image: string, request: AppRequest | undefin
   io.meetLimit(`not simulated: the admission webhook of ${image}. A stand-in allows every request.`);
   const review = { apiVersion: 'admission.k8s.io/v1', kind: 'AdmissionReview', response: { uid, allowed: true } };
   return { status: 200, headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(review) };
+}
+
+/** Nothing says which of a program's ports are for UDP, so all of them accept datagrams. */
+export function reportDatagram(io: Io, { body, port }: IncomingRequest): void {
+  if (isRawText(body) && body.isDatagram === true)
+    io.meetLimit(
+      `not simulated: whether this program accepts UDP on port ${port}. A stand-in does, and never answers.`,
+    );
 }
 
 export function contentTypeOf(body: string): string {

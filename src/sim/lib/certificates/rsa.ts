@@ -33,17 +33,26 @@ const MAX_SEEDED_KEYS = 100;
 
 const seededKeys = new Map<string, RsaPrivateKey>();
 
+/** The sizes in bits that a new key may have. The first is the usual one. */
+export const RSA_SIZES = [2_048, 3_072, 4_096] as const;
+type RsaSize = (typeof RSA_SIZES)[number];
+
+/** The seed of a key that is larger than usual ends in its size. */
+export function sizedSeed(seed: string, bits: RsaSize): string {
+  return bits === RSA_SIZES[0] ? seed : `${seed}-${bits}`;
+}
+
 export function seededKey(seed: string): RsaPrivateKey {
   let key = seededKeys.get(seed);
   if (key === undefined) {
-    key = newRsaKey(seed, 2_048);
+    key = newRsaKey(seed, RSA_SIZES.find((bits) => seed.endsWith(`-${bits}`)) ?? RSA_SIZES[0]);
     if (seededKeys.size >= MAX_SEEDED_KEYS) seededKeys.clear();
     seededKeys.set(seed, key);
   }
   return key;
 }
 
-export function newRsaKey(seed: string, bits: 2_048 | 3_072 | 4_096): RsaPrivateKey {
+export function newRsaKey(seed: string, bits: RsaSize): RsaPrivateKey {
   const primes = Array.from({ length: bits / BITS_PER_PRIME }, (_, index) => seededPrime(`${seed} ${index}`));
   return keyOfPrimes(primes, EXPONENT);
 }

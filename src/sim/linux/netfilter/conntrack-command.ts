@@ -2,11 +2,13 @@
 
 import type { Io } from '../../kernel/io.ts';
 import type { GivenFlags } from '../../lib/flags/read-flags.ts';
-import { type Connection, type Conntrack, connections, forget, listed } from './conntrack.ts';
+import { type Connection, type Conntrack, connections, forget, listed, mayHaveEnded } from './conntrack.ts';
 import { CONNTRACK_FLAGS, type CommandResult, notSimulated, toolFlags } from './tool-flags.ts';
 
 const VERSION = 'v1.4.7 (conntrack-tools)';
 const NUMBERS: Readonly<Record<string, number>> = { tcp: 6, udp: 17, sctp: 132, icmp: 1 };
+const IDLE_NC =
+  'not simulated: the end of a connection of nc. It is listed as ESTABLISHED for 90 s after its last data';
 
 export function conntrackCommand(conntrack: Conntrack, args: readonly string[], io: Io): CommandResult {
   const { now: nowUs } = io;
@@ -23,6 +25,7 @@ export function conntrackCommand(conntrack: Conntrack, args: readonly string[], 
   const lines = chosen.map((each) => `${printConnection(listed(conntrack, each, nowUs), nowUs)}\n`).join('');
   switch (action) {
     case '-L':
+      if (chosen.some((connection) => mayHaveEnded(connection, nowUs))) io.meetLimit(IDLE_NC);
       return {
         stdout: lines,
         stderr: `conntrack ${VERSION}: ${chosen.length} flow entries have been shown.\n`,
@@ -85,7 +88,7 @@ function printConnection(connection: Connection, nowUs: number): string {
     return `src=${t.source} dst=${t.destination} ${protocol === 'icmp' ? echo : ports}`;
   };
   const state = tcpState === undefined ? '' : `${tcpState} `;
-  const isAssured = assured && tcpState !== 'SYN_RECV' && protocol !== 'icmp';
+  const isAssured = protocol === 'tcp' ? assured && tcpState !== 'SYN_RECV' : connection.isStream === true;
   const unreplied = assured ? '' : ' [UNREPLIED]';
   return `${protocol.padEnd(8)} ${NUMBERS[protocol] ?? 0} ${seconds} ${state}${tuple(original)}${unreplied} ${tuple(reply)}${isAssured ? ' [ASSURED]' : ''} mark=0 use=1`;
 }

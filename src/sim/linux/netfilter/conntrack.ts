@@ -19,6 +19,10 @@ export interface Connection {
   tcpState: TcpState | undefined;
   /** Replies were seen. */
   assured: boolean;
+  /** UDP: from this time on, a packet after a reply makes it a stream. */
+  streamFromUs?: number;
+  /** UDP: it is more than one question and its answer. */
+  isStream?: true;
   expiresUs: number;
   dnat: boolean;
   snat: boolean;
@@ -50,7 +54,9 @@ const TIME_WAIT_SECONDS = 120;
 const CLOSE_SECONDS = 10;
 const UDP_SECONDS = 30;
 const UDP_STREAM_SECONDS = 120;
+const UDP_BECOMES_STREAM_SECONDS = 2;
 const ICMP_SECONDS = 30;
+const SILENT_SECONDS = 5;
 const SECOND_US = 1_000_000;
 
 export function newConntrack(max = 262_144): Conntrack {
@@ -131,6 +137,7 @@ export function confirm(conntrack: Conntrack, connection: Connection, nowUs: num
     return false;
   }
   connection.expiresUs = nowUs + firstTimeout(connection.protocol) * SECOND_US;
+  if (connection.protocol === 'udp') connection.streamFromUs = nowUs + UDP_BECOMES_STREAM_SECONDS * SECOND_US;
   insert(conntrack, connection);
   return true;
 }
@@ -159,6 +166,7 @@ export function isTaken(conntrack: Conntrack, protocol: Protocol, reply: Tuple):
 
 /** Updates state and expiry of a connection for another packet. */
 export function refresh(conntrack: Conntrack, connection: Connection, isReply: boolean, nowUs: number): void {
+  if (connection.assured && nowUs > (connection.streamFromUs ?? nowUs)) connection.isStream = true;
   if (isReply) {
     connection.assured = true;
     if (connection.tcpState === 'SYN_SENT') connection.tcpState = 'SYN_RECV';
@@ -166,7 +174,7 @@ export function refresh(conntrack: Conntrack, connection: Connection, isReply: b
   let seconds = firstTimeout(connection.protocol);
   if (connection.tcpState === 'ESTABLISHED') seconds = conntrack.tcpEstablishedSeconds;
   else if (connection.tcpState === 'SYN_RECV') seconds = SYN_RECV_SECONDS;
-  else if (connection.protocol === 'udp' && connection.assured) seconds = UDP_STREAM_SECONDS;
+  else if (connection.isStream) seconds = UDP_STREAM_SECONDS;
   connection.expiresUs = nowUs + seconds * SECOND_US;
 }
 
@@ -177,8 +185,9 @@ export function establish(conntrack: Conntrack, connection: Connection, nowUs: n
   refresh(conntrack, connection, false, nowUs);
 }
 
-/** Marks a TCP connection as closed, normally or by a reset. */
+/** Marks a TCP connection as closed, normally or by a reset. A closed UDP port answers with ICMP, which is no reply. */
 export function closeConnection(connection: Connection, byReset: boolean, nowUs: number): void {
+  if (connection.protocol === 'udp' && byReset && !connection.isStream) connection.assured = false;
   if (connection.tcpState === undefined) return;
   connection.tcpState = byReset ? 'CLOSE' : 'TIME_WAIT';
   connection.expiresUs = nowUs + (byReset ? CLOSE_SECONDS : TIME_WAIT_SECONDS) * SECOND_US;
@@ -190,6 +199,11 @@ export function listed(conntrack: Conntrack, connection: Connection, nowUs: numb
   if (open === undefined || open.untilUs < nowUs) return connection;
   const expiresUs = open.seenUs + conntrack.tcpEstablishedSeconds * SECOND_US;
   return { ...connection, tcpState: 'ESTABLISHED', expiresUs };
+}
+
+/** Whether `nc` has kept the connection open and has been silent since. The kernel does not learn when `nc` ends. */
+export function mayHaveEnded({ open }: Connection, nowUs: number): boolean {
+  return open !== undefined && open.untilUs > open.seenUs && nowUs - open.seenUs > SILENT_SECONDS * SECOND_US;
 }
 
 export function forget(conntrack: Conntrack, connection: Connection): void {

@@ -60,7 +60,10 @@ export function viewOf(state: KernelState): NetView {
       if (state.hosts.get(to)?.powered === false) return 'off';
       return isCut(state.network, from, to) ? 'cut' : 'up';
     },
-    listens: (host, ip, port, toPod) => state.listeners.has(listenerKey(state, host, ip, port, toPod)),
+    listens(host, ip, port, toPod, protocol) {
+      const listener = state.listeners.get(listenerKey(state, host, ip, port, toPod));
+      return listener !== undefined && (listener.only ?? protocol) === protocol;
+    },
     kernelLog: (host, line) => kernelLog(state, host, line),
   };
 }

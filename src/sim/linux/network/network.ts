@@ -101,7 +101,8 @@ export function route(view: NetView, departure: Departure, options: RouteOptions
 
   // A machine or a pod answers pings itself.
   const listens =
-    packet.protocol === 'icmp' || (view.listens?.(arrival.host, arrival.ip, arrival.port, arrival.toPod) ?? true);
+    packet.protocol === 'icmp' ||
+    (view.listens?.(arrival.host, arrival.ip, arrival.port, arrival.toPod, packet.protocol) ?? true);
   for (const { host: name, connection } of touched)
     if (options.close === true || !listens) closeConnection(connection, !listens, view.nowUs);
     else establish(view.host(name)!.conntrack, connection, view.nowUs);

@@ -26,7 +26,7 @@ export interface NetView {
   /** State of the link between two hosts: `cut`, or `off` when the target has no power. Default: up. */
   link?(from: string, to: string): 'up' | 'cut' | 'off';
   /** Whether there is a listener at this address, in the pod with that IP or on the host itself. Default: yes. */
-  listens?(host: string, ip: string, port: number, toPod: boolean): boolean;
+  listens?(host: string, ip: string, port: number, toPod: boolean, protocol: Packet['protocol']): boolean;
   /** Writes to the kernel log of a host (`dmesg`). */
   kernelLog?(host: string, line: string): void;
 }

@@ -6,6 +6,7 @@ import {
   type FetchFailure,
   failureOf,
   type HttpAnswer,
+  hostHeader,
   type Url,
 } from '../../../../sim/sh/tools/network/http-messages.ts';
 import type { CommandIo } from '../../context/command.ts';
@@ -29,7 +30,7 @@ export async function fetchUrl(
   const { gateway, host, signal } = io;
   const ip = await addressFor(io, name);
   if (ip === undefined) return { ok: false, failure: 'resolve', error: '', ip: '' };
-  const request = { method, path, headers: { Host: name, ...headers }, body };
+  const request = { method, path, headers: { Host: hostHeader({ host: name, port, secure }), ...headers }, body };
   const tls = secure ? { trustsCommonName: true, serverName: name } : undefined;
   const exchange = exchangeFor(gateway, { host, ip, port, request, tls, timeouts: { timeoutMs, connectTimeoutMs } });
   if ('status' in exchange) return { ok: true, answer: exchange };

@@ -190,7 +190,7 @@ function routeHop(context: Investigation, way: Way): Hop | undefined {
       statement: { kind: 'hopRoute', route: refTo(context, object), path: route.path ?? '/' },
       command: kubectl('describe', object),
     };
-  const statement: Statement = { kind: 'hopNoRoute', target: `${asked.host}${asked.path}` };
+  const statement: Statement = { kind: 'hopNoRoute', target: `${asked.host.replace(/:\d+$/, '')}${asked.path}` };
   return hasFailed(way) ? { kind: 'route', isOk: false, statement, command: 'kubectl get ingresses -A' } : undefined;
 }
 

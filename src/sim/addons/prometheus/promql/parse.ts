@@ -10,6 +10,7 @@ import { type Binary, type Expr, type Matcher, type Matching, SETS } from './syn
 import { AGGREGATORS, describeToken, promDurationMs, queryError, type Token, tokensOf } from './tokens.ts';
 
 const WITH_PARAMETER: ReadonlySet<string> = new Set(['bottomk', 'count_values', 'quantile', 'topk']);
+const ABSENT_FUNCTIONS = /^(histogram_(avg|count|fraction|stddev|stdvar|sum)|a?(sin|cos|tan)h?|deg|rad)$/;
 const PRECEDENCE: Readonly<Record<string, number>> = {
   or: 1,
   and: 2,
@@ -164,6 +165,7 @@ class Parser {
   }
 
   #call(name: string, at: number): Expr {
+    if (ABSENT_FUNCTIONS.test(name)) throw queryError(this.#query, at, `not simulated: the function ${name}`);
     if (!Object.hasOwn(SIGNATURES, name))
       throw queryError(this.#query, at, `unknown function with name ${goQuote(name)}`);
     return { kind: 'call', name, args: this.#arguments(), at };

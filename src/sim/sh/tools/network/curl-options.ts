@@ -11,7 +11,7 @@ import { hasCoreutils } from '../coreutils.ts';
 import { fail, notSimulated, type OptionTable, readOptions, type ToolOptions } from '../options.ts';
 import { MAX_SECONDS, rootsOf, withHeaders } from './fetching.ts';
 import type { FetchLimits } from './http-client.ts';
-import { fileNameOf, otherScheme, parseUrl, type Url } from './http-messages.ts';
+import { fileNameOf, hostHeader, otherScheme, parseUrl, type Url } from './http-messages.ts';
 import { absentProxy } from './proxy-variables.ts';
 
 export interface Transfer {
@@ -176,7 +176,7 @@ function requestOf(run: ShellRun, options: ToolOptions, url: Url, body: string |
   const cookies = options.all('b').filter((cookie) => cookie.includes('='));
   const type = options.has('json') ? 'application/json' : 'application/x-www-form-urlencoded';
   const usual = {
-    Host: url.host,
+    Host: hostHeader(url),
     'User-Agent': options.get('A') ?? `curl/${curlVersion(run)}`,
     Accept: options.has('json') ? type : '*/*',
     ...(options.has('compressed') && { 'Accept-Encoding': 'deflate, gzip, br, zstd' }),

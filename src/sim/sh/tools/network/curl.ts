@@ -157,7 +157,7 @@ function siteOf({
   request,
 }: Pick<Fetch, Exclude<keyof Url, 'path' | 'user'> | 'request'>): Url {
   const [path, named] = 'path' in request ? [request.path, request.headers?.['Host']] : ['/'];
-  return { host: named?.replace(/:\d+$/, '') ?? host, written, port, secure, path };
+  return { host: named?.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1') ?? host, written, port, secure, path };
 }
 
 function showPieces(run: ShellRun, state: Curl, fetch: Fetch): void {
@@ -194,10 +194,7 @@ function verboseText(run: ShellRun, fetch: Fetch, outcome: FetchOutcome, handsha
   if (outcome.k === 'failed' && (outcome.kind === 'refused' || outcome.kind === 'unreachable'))
     return `${trying}* connect to ${ip} port ${port} from ${run.io.hostname} failed: ${outcome.text}\n`;
   if (outcome.k !== 'answered' || !('method' in request)) return trying;
-  const hasPort = port !== (secure ? 443 : 80);
-  const headers = Object.entries(request.headers ?? {}).map(
-    ([name, value]) => `> ${name}: ${value}${name === 'Host' && value === host && hasPort ? `:${port}` : ''}\n`,
-  );
+  const headers = Object.entries(request.headers ?? {}).map(([name, value]) => `> ${name}: ${value}\n`);
   const sent = `> ${request.method} ${request.path} HTTP/1.1\n${headers.join('')}> \n`;
   return `${trying}* Connected to ${host} (${ip}) port ${port}\n${sent}${headOf(outcome.answer, secure).replace(/.*\n/g, '< $&')}`;
 }

@@ -23,6 +23,7 @@ import {
   type HttpAnswer,
   headerOf,
   headOf,
+  hostHeader,
   otherScheme,
   parseUrl,
   redirectOf,
@@ -170,7 +171,7 @@ function downloadsOf(run: ShellRun, options: ToolOptions): Wget['downloads'] | n
     if (proxy !== undefined) return notSimulated(run, proxy);
     const user = options.has('user') ? `${options.get('user')}:${options.get('password') ?? ''}` : url.user;
     const usual = {
-      Host: url.host,
+      Host: hostHeader(url),
       'User-Agent': options.get('U') ?? `Wget/${VERSION}`,
       ...(user !== undefined && { Authorization: `Basic ${encodeBase64(user)}` }),
       ...(body !== undefined && { 'Content-Type': 'application/x-www-form-urlencoded' }),

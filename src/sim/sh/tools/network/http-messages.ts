@@ -1,5 +1,6 @@
 /** URLs, answers and failures, as HTTP clients see them. */
 
+import { joinHostPort } from '../../../lib/address.ts';
 import { byteLength } from '../../../lib/bytes.ts';
 import type { AppRequest, AppResponse } from '../../../lib/network/http.ts';
 import { statusText } from '../../../lib/network/http.ts';
@@ -51,6 +52,12 @@ export function parseUrl(text: string): Url | undefined {
   };
 }
 
+/** The header `Host` names the port, unless that is the usual one of the scheme. */
+export function hostHeader({ host, port, secure }: Pick<Url, 'host' | 'port' | 'secure'>): string {
+  const place = joinHostPort(host, port);
+  return port === (secure ? 443 : 80) ? place.replace(/:\d+$/, '') : place;
+}
+
 /** The scheme of a URL that is neither HTTP nor HTTPS. */
 export function otherScheme(text: string): string | undefined {
   return /^(?!https?:)(\w+):\/\//i.exec(text)?.[1]?.toLowerCase();
@@ -84,7 +91,9 @@ export function redirectOf(sent: SentRequest, answer: HttpAnswer): { url: Url; r
   const kept = Object.entries(old.headers ?? {}).filter(
     ([name]) => url.host === from?.host || !/^(host|authorization|cookie)$/i.test(name),
   );
-  const headers = { Host: url.host, ...Object.fromEntries(kept) };
+  const isUsersHost = from !== undefined && ![hostHeader(from), from.written].includes(old.headers?.['Host'] ?? '');
+  const given = Object.fromEntries(kept);
+  const headers = { Host: hostHeader(url), ...given, ...(!isUsersHost && { Host: hostHeader(url) }) };
   const isRepeated = answer.status >= 307 || old.method === 'HEAD';
   return { url, request: { ...(isRepeated ? old : { method: 'GET' }), path: url.path, headers } };
 }

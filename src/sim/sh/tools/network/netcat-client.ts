@@ -36,6 +36,8 @@ interface Conversation extends Target {
   isOpen: boolean;
   /** Of the open connection. */
   sourcePort?: number | undefined;
+  /** When the connection was opened, or the server last answered. */
+  usedAt?: number;
   fetch: Fetch | undefined;
 }
 
@@ -207,6 +209,9 @@ function exchangeDatagrams(run: ShellRun, state: Datagrams, dialect: Dialect): n
   return state.endsAt > run.io.now ? { k: 'sleep', until: state.endsAt } : 0;
 }
 
+/** nginx waits this long for a request. */
+const LONG_IDLE_US = 60_000 * MILLISECOND;
+
 /** Connects, sends the available input, prints the answer, and continues until the input or the server ends. */
 function converse(run: ShellRun, conversation: Conversation, dialect: Dialect): number | Wait {
   const { timeoutMs } = conversation;
@@ -220,6 +225,7 @@ function converse(run: ShellRun, conversation: Conversation, dialect: Dialect): 
     const outcome = outcomeOf(run, fetch);
     if (outcome === undefined) return { k: 'fetch', fetch };
     conversation.fetch = undefined;
+    conversation.usedAt = run.io.now;
     // A server that says nothing in time is no error.
     if (conversation.isOpen && outcome.k === 'failed' && outcome.kind === 'timeout') return 0;
     if (!conversation.isOpen || !isAccepted(outcome)) {
@@ -243,7 +249,9 @@ function converse(run: ShellRun, conversation: Conversation, dialect: Dialect): 
   }
   const request = nextRequest(conversation);
   if (request === undefined) return conversation.hasEnded ? 0 : INPUT;
-  const { sourcePort, hasEnded, input } = conversation;
+  const { sourcePort, hasEnded, input, usedAt = run.io.now } = conversation;
+  if (!isRawText(request) && run.io.now - usedAt > LONG_IDLE_US)
+    run.io.meetLimit("not simulated: a web server's timeout for idle connections, so this one has stayed open");
   const keepsOpen = (!hasEnded || input !== '') && (isRawText(request) || asksToKeepAlive(request));
   conversation.fetch = beginFetch(run, 'nc', conversation, { timeoutMs, request, sourcePort, keepsOpen });
   return { k: 'fetch', fetch: conversation.fetch };

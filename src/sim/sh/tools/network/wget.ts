@@ -53,7 +53,7 @@ export const busyboxWget: Tool<Download> = {
     const directory = options.has('P') ? `${options.get('P')}/` : '';
     const output = options.get('O') ?? directory + (fileNameOf(url) || 'index.html');
     const body = options.get('p');
-    const headers = withHeaders({ Host: url.host, 'User-Agent': options.get('U') ?? 'Wget' }, options.all('h'));
+    const headers = withHeaders({ Host: url.written, 'User-Agent': options.get('U') ?? 'Wget' }, options.all('h'));
     const wget = stat(run, '/etc/alpine-release') === undefined ? 'busybox' : 'alpine';
     const ca = options.has('k') ? undefined : rootsOf(run, options.get('C'));
     return beginFetch(run, 'wget', url, {

@@ -28,6 +28,7 @@ import {
   styledName,
   wholeKeyText,
 } from '../../../lib/certificates/certificate-text.ts';
+import { RSA_SIZES, sizedSeed } from '../../../lib/certificates/rsa.ts';
 import { fnv32a } from '../../../lib/fnv.ts';
 import { readText } from '../../files.ts';
 import { write } from '../../streams.ts';
@@ -62,7 +63,7 @@ const makeKey: OpensslCommand = {
   act(call) {
     const { run, command, options } = call;
     if (command === 'ecparam' && !options.has('genkey')) return notSimulated(run, 'openssl ecparam without -genkey');
-    const key = newKey(run, command === 'ecparam' ? 'EC' : options.get('algorithm'));
+    const key = newKey(call, command === 'ecparam' ? 'EC' : options.get('algorithm'), options.rest[0]);
     return emit(call, inOutputFormat(call, privateKeyPem(key)) + (options.has('text') ? wholeKeyText(key, false) : ''));
   },
 };
@@ -138,7 +139,7 @@ function makeRequest(call: OpensslCall): number {
     return notSimulated(run, 'questions about the subject; say it with -subj "/O=group/CN=name"');
   const keyId = options.has('key')
     ? loadKey(call, 'private key', options.get('key'))
-    : newKey(run, options.get('newkey'));
+    : newKey(call, options.get('newkey'), settingOf(settings, 'default_bits'));
   if (typeof keyId === 'number') return keyId;
   if (!options.has('key') && emit(call, privateKeyPem(keyId), options.get('keyout') ?? 'privkey.pem') !== 0) return 1;
   const isPlain = ['key', 'nodes', 'noenc', 'passout'].some(options.has) || settingOf(settings, 'encrypt_key') === 'no';
@@ -293,10 +294,17 @@ function configOf(run: ShellRun, path: string | undefined): OpensslConfig | numb
 }
 
 /** Also depends on the time, because the shell of a machine may start with the same random numbers each time. */
-function newKey({ io }: ShellRun, algorithm = 'RSA'): string {
+function newKey({ run: { io }, options }: OpensslCall, algorithm = 'RSA', usualBits = '2048'): string {
   if (!/^(rsa(:|$)|\d)/i.test(algorithm))
     io.meetLimit('not simulated: new keys other than RSA; openssl has made an RSA key');
-  return newKeyId(() => fnv32a(`${io.now}/${io.random()}`) / 2 ** 32);
+  const sizes = [...options.all('pkeyopt'), algorithm].map(
+    (text) => /^(?:rsa_keygen_bits:|rsa:)?(\d+)$/i.exec(text)?.[1],
+  );
+  const wanted = sizes.find((size) => size !== undefined) ?? usualBits;
+  const bits = RSA_SIZES.find((size) => size === Number(wanted));
+  if (bits === undefined) io.meetLimit(`not simulated: a key of ${wanted} bits; openssl has made one of 2048`);
+  const id = newKeyId(() => fnv32a(`${io.now}/${io.random()}`) / 2 ** 32);
+  return sizedSeed(id, bits ?? RSA_SIZES[0]);
 }
 
 /** The fields of a new certificate that `-days` and `-set_serial` decide. */

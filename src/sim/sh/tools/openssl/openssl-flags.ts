@@ -5,9 +5,9 @@ import type { Support } from '../../../lib/flags/support.ts';
 const COMMON = '-engine: -rand: -writerand: -provider: -provider-path: -provparam: -propquery:';
 
 export const KEY_FLAGS: Support = {
-  works: '-out: -algorithm: -genkey -text -outform: -help',
+  works: '-out: -algorithm: -pkeyopt: -genkey -text -outform: -help',
   harmless: {
-    'keys and signatures are only names here': '-pkeyopt: -name: -f4|-F4 -traditional',
+    'keys and signatures are only names here': '-name: -f4|-F4 -traditional',
     'there are no parameters or progress marks to print': '-noout -quiet -verbose',
   },
   ignored: `-pass: -passout: -aes128 -aes256 -des3 -3 -primes: -paramfile: -config: -inform: -param_enc: -check -check_named -no_seed -conv_form: ${COMMON}`,
@@ -24,10 +24,10 @@ export const CONVERT_FLAGS: Support = {
 };
 
 export const REQ_FLAGS: Support = {
-  works: `-in: -out: -inform: -outform: -keyform: -new -x509 -CA: -CAkey: -key: -newkey: -keyout: -subj: -addext: -days: -config: -section: -extensions: -reqexts:
+  works: `-in: -out: -inform: -outform: -keyform: -new -x509 -CA: -CAkey: -key: -newkey: -pkeyopt: -keyout: -subj: -addext: -days: -config: -section: -extensions: -reqexts:
     -set_serial: -noout -text -subject -modulus -verify -nameopt: -pubkey -copy_extensions: -nodes -noenc -help`,
   harmless: {
-    'keys and signatures are only names here': '-pkeyopt: -sha256 -sha384 -sha512',
+    'keys and signatures are only names here': '-sha256 -sha384 -sha512',
     'it never asks, reads UTF-8 and prints no progress': '-batch -utf8 -quiet -verbose',
   },
   ignored: `-passin: -passout: -sha1 -keygen_engine: -reqopt: -multivalue-rdn -precert -sigopt: -vfyopt: -newhdr ${COMMON}`,
