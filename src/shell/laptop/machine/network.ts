@@ -109,7 +109,8 @@ export function machineNetwork(
         if ('status' in exchange) return answer(tag, { type: 'REPLY', ok: true, body: exchange });
         return send(exchange.address, exchange.body, { tag, tls, ...exchange.timeouts }, (event) => {
           if (event.type === 'STREAM') return { ...event, item: exchange.pieceOf(event.item) };
-          return event.ok ? { ...event, body: exchange.answerOf(event.body) } : event;
+          if (event.ok) return { ...event, body: exchange.answerOf(event.body) };
+          return exchange.isClosed ? { ...event, error: 'EOF' } : event;
         });
       },
     },

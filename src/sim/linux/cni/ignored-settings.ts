@@ -25,6 +25,7 @@ export function ignoredSettings(plugin: PluginConfig, annotations: StringMap): s
   const ignored = [
     ...Object.keys(plugin).filter((name) => !known.includes(name)),
     ...Object.keys(annotations).filter((name) => ANNOTATIONS[type]?.test(name)),
+    ...otherRoutes(plugin).map((destination) => `a route to ${destination}`),
   ].map((setting) => `${type} with ${setting}, which has no effect`);
   return type === 'bridge' && !hasDefaultRoute(plugin)
     ? [...ignored, 'bridge without a default route; pods get one']
@@ -33,7 +34,15 @@ export function ignoredSettings(plugin: PluginConfig, annotations: StringMap): s
 
 /** Every pod gets one here. */
 function hasDefaultRoute(bridge: PluginConfig): boolean {
-  const { routes } = fieldsOf(bridge['ipam']);
-  const isDefault = (route: unknown) => String(fieldsOf(route)['dst']).endsWith('/0');
-  return bridge['isDefaultGateway'] === true || (Array.isArray(routes) && routes.some(isDefault));
+  return bridge['isDefaultGateway'] === true || routesOf(bridge).some(({ dst }) => String(dst).endsWith('/0'));
+}
+
+/** Routes through another gateway than the bridge. The rest lead where the default route does. */
+function otherRoutes(plugin: PluginConfig): string[] {
+  return routesOf(plugin).flatMap(({ dst, gw }) => (gw === undefined || String(dst).endsWith('/0') ? [] : String(dst)));
+}
+
+function routesOf(plugin: PluginConfig): ReturnType<typeof fieldsOf>[] {
+  const { routes } = fieldsOf(plugin['ipam']);
+  return Array.isArray(routes) ? routes.map(fieldsOf) : [];
 }

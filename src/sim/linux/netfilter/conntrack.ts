@@ -174,7 +174,7 @@ export function refresh(conntrack: Conntrack, connection: Connection, isReply: b
   let seconds = firstTimeout(connection.protocol);
   if (connection.tcpState === 'ESTABLISHED') seconds = conntrack.tcpEstablishedSeconds;
   else if (connection.tcpState === 'SYN_RECV') seconds = SYN_RECV_SECONDS;
-  else if (connection.isStream) seconds = UDP_STREAM_SECONDS;
+  else if (connection.protocol === 'udp' && connection.assured) seconds = UDP_STREAM_SECONDS;
   connection.expiresUs = nowUs + seconds * SECOND_US;
 }
 
@@ -187,7 +187,10 @@ export function establish(conntrack: Conntrack, connection: Connection, nowUs: n
 
 /** Marks a TCP connection as closed, normally or by a reset. A closed UDP port answers with ICMP, which is no reply. */
 export function closeConnection(connection: Connection, byReset: boolean, nowUs: number): void {
-  if (connection.protocol === 'udp' && byReset && !connection.isStream) connection.assured = false;
+  if (connection.protocol === 'udp' && byReset && !connection.isStream) {
+    connection.assured = false;
+    connection.expiresUs = nowUs + UDP_SECONDS * SECOND_US;
+  }
   if (connection.tcpState === undefined) return;
   connection.tcpState = byReset ? 'CLOSE' : 'TIME_WAIT';
   connection.expiresUs = nowUs + (byReset ? CLOSE_SECONDS : TIME_WAIT_SECONDS) * SECOND_US;

@@ -30,6 +30,8 @@ export interface Exchange {
   /** Formats one item of a streamed reply. */
   pieceOf(item: unknown): string;
   answerOf(reply: unknown): HttpAnswer;
+  /** The server closes the connection without an answer, as etcd does when its TLS port gets plain HTTP. */
+  readonly isClosed?: boolean;
 }
 
 const ETCD_METRICS_PORT = 2381;
@@ -60,7 +62,8 @@ export function exchangeFor(gateway: Gateway, sending: OutgoingRequest): Exchang
     return { ...answer, headers: { ...answer.headers, date } };
   };
   if (component.request === undefined) return afterConnecting(withDate(UNKNOWN_VERB));
-  return { address, timeouts, body: component.request, pieceOf: component.pieceOf, answerOf: withDate };
+  const isClosed = tls === undefined && listener?.tls !== undefined && listener.process.program === 'etcd';
+  return { address, timeouts, body: component.request, pieceOf: component.pieceOf, answerOf: withDate, isClosed };
 }
 
 /** Whether the server is a Kubernetes component, not an application in a pod. */
