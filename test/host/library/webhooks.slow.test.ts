@@ -83,7 +83,7 @@ describe.skipIf(!hasOpenssl)("a webhook on the user's machine", () => {
       const assigned = { uid: expect.any(String), creationTimestamp: expect.any(String) };
       expect(cluster.get(`configmap/${stdout}`)?.metadata).toMatchObject(assigned);
     }
-    expect(seen).toEqual(Array(3).fill([undefined, ['generateName', 'labels', 'namespace']]));
+    expect(seen).toEqual(Array(3).fill([undefined, ['generateName', 'labels', 'managedFields', 'namespace']]));
   });
 
   it('converts custom resources, also at a URL with two slashes', async () => {

@@ -34,6 +34,7 @@ const MASKS: readonly (readonly [RegExp, string])[] = [
   [/^(audit-id|x-kubernetes-pf-flowschema-uid|x-kubernetes-pf-prioritylevel-uid|content-length): .*\n/gm, ''],
   // The status alternates between these two, depending on the time.
   [/ErrImagePull|ImagePullBackOff/g, 'NO_IMAGE'],
+  [/(?<=^crash +0\/1 +)(Error|CrashLoopBackOff)/gm, 'CRASHING'],
   [/(containerd:\/\/|sha256:)[0-9a-f]{64}/g, '$1HASH'],
 ];
 
