@@ -32,6 +32,7 @@ const DEFAULT_PORT = 16_443;
 const BOOT_MS = 60_000;
 /** etcdctl has no contexts, and refuses `--endpoints` beside its variable. This flag keeps it from talking to a local etcd without our CA. */
 const ETCDCTL_EXAMPLE = 'etcdctl --insecure-transport=false endpoint status';
+const ETCD_LIMIT = 'not simulated: protobuf in etcd. Its clients get the objects of Kubernetes as JSON.';
 
 export const runServe: CommandRun = async (parsed, context) => {
   if (isBun())
@@ -135,7 +136,7 @@ function greeting(name: string, { kubeconfig, endpoints, etcd }: Served, { envir
   );
   const examples = [`${KUBECTL} get nodes`, `${HELM} list`, ...(etcd === undefined ? [] : [ETCDCTL_EXAMPLE])];
   return `The cluster ${name} is ready:
-${listOf(endpoints)}${etcd === undefined ? '' : `Its etcd:\n${listOf(etcd.endpoints)}`}
+${listOf(endpoints)}${etcd === undefined ? '' : `Its etcd:\n${listOf(etcd.endpoints)}${ETCD_LIMIT}\n`}
 ${setUp.join('')}Then always name the context, so that you cannot reach a real cluster:
 ${indented(examples)}
 Ctrl-C ends it.

@@ -70,7 +70,7 @@ export interface Sidecar<Name extends string> {
   /** Caches to watch; default: all. */
   caches?(flags: ParsedFlags): readonly Name[];
   /** What it waits for before it starts; by default, that its driver answers with its name. An error ends the process. */
-  connect?(env: StringMap): Steps<string>;
+  connect?(env: StringMap, io: Io): Steps<string>;
   /** Name of its Lease. @param driver  the driver's name, with `-` for other characters */
   lease(driver: string): string;
   /** Source of its Events. */
@@ -167,7 +167,7 @@ export function sidecarProgram<Name extends string>(sidecar: Sidecar<Name>): Pro
 
   function connect(me: SidecarMemory, io: Io): void {
     const socket = socketOf(me);
-    const steps = () => sidecar.connect?.(me.env) ?? driverName(socket, io);
+    const steps = () => sidecar.connect?.(me.env, io) ?? driverName(socket, io);
     const outcome = runTask(me.tasks, CONNECT, steps, io, me.client);
     if (outcome === undefined) return;
     if (!outcome.ok) {

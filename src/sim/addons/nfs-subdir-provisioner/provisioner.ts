@@ -5,8 +5,10 @@
  * @source kubernetes-sigs/nfs-subdir-external-provisioner:cmd/nfs-subdir-external-provisioner/provisioner.go
  */
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass, StringMap } from '../../k8s/api/types.ts';
+import { inClusterNamespace } from '../../k8s/client/api-client.ts';
 import { copyTree } from '../../k8s/client/copy-tree.ts';
-import { type Answered, known, type Steps, StepsFailed } from '../../k8s/client/steps.ts';
+import { klog } from '../../k8s/client/klog.ts';
+import { type Answered, api, atOnce, type Steps, StepsFailed, sleep } from '../../k8s/client/steps.ts';
 import type { Io } from '../../kernel/io.ts';
 import { baseName } from '../../lib/paths.ts';
 import { type NewVolume, type Provisioner, provisionController } from '../csi/provision-controller.ts';
@@ -23,12 +25,25 @@ export const nfsSubdirProgram = sidecarProgram({
   ...provisionController({ create, remove }),
 });
 
-function* provisionerName(env: StringMap): Steps<string> {
+function* provisionerName(env: StringMap, io: Io): Steps<string> {
   const missing = ['NFS_SERVER', 'NFS_PATH'].find((name) => !env[name]);
   if (missing !== undefined) throw new StepsFailed(`${missing} not set`);
   const name = env['PROVISIONER_NAME'];
   if (!name) throw new StepsFailed('environment variable PROVISIONER_NAME is not set! Please set it.');
-  return yield* known(name);
+  if (!/^(0|f|false)$/i.test(env['ENABLE_LEADER_ELECTION'] ?? '')) yield* waitForLock(name.replaceAll('/', '-'), io);
+  return name;
+}
+
+/** The real one elects a leader through an Endpoints object, so it does nothing while it may not read that. */
+function* waitForLock(name: string, io: Io): Steps<void> {
+  const namespace = yield* atOnce(() => inClusterNamespace(io) ?? 'default');
+  for (;;) {
+    const reply = yield* api({ method: 'GET', path: `/api/v1/namespaces/${namespace}/endpoints/${name}` });
+    if (reply.ok || reply.status === 404) return;
+    const text = `error retrieving resource lock ${namespace}/${name}: ${reply.error}`;
+    yield* atOnce(() => klog(io, 'E', 'leaderelection.go:320', text));
+    yield* sleep(4_000);
+  }
 }
 
 function* create(

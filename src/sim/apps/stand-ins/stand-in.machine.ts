@@ -133,7 +133,8 @@ function behaviourOf(me: StandInMemory, io: Io): Behaviour {
   const { answers = {}, checks = {}, needs, refuses = [], keeps, startSeconds = 1 } = image.standIn;
   const known = Object.entries(answers).find(([start]) => `${line} `.startsWith(`${start} `))?.[1];
   if (known !== undefined) return { kind: 'ends', status: 0, text: known.replaceAll('{version}', image.version) };
-  const check = Object.keys(checks).find((words) => words.split(' ').every((word) => line.includes(word)));
+  const typed = line.split(/[\s/=;]/);
+  const check = Object.keys(checks).find((words) => words.split(' ').every((word) => typed.includes(word)));
   const [port] = portsOf(me, image).all;
   if (check !== undefined && port !== undefined) return { kind: 'checks', port, text: checks[check] ?? '' };
   const probed = port ?? me.config?.expected?.ports[0];

@@ -86,6 +86,7 @@ export function lacksNames(directory: string): boolean {
   return lacksKernelNames(directory) || MACHINE.has(anyProcess(directory));
 }
 
+/** In Debian, /lib is a link to /usr/lib. */
 export function isMachinePath(path: string): boolean {
-  return isKernelPath(path) || isListed(MACHINE, path);
+  return isKernelPath(path) || isListed(MACHINE, path.replace(/^\/lib\//, '/usr/lib/'));
 }

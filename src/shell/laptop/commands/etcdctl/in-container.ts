@@ -26,7 +26,7 @@ export function withEtcdTools(connection: ApiConnection, io: CommandIo): ApiConn
     *exec(request) {
       const [program = '', ...args] = request.command;
       const tool = TOOLS.get(baseName(program));
-      const etcd = tool === undefined ? undefined : etcdOf(request, io);
+      const etcd = tool === undefined || args.join() === 'version' ? undefined : etcdOf(request, io);
       if (tool === undefined || etcd === undefined) return yield* connection.exec(request);
       const quiet = { stdin: undefined, tty: false, stdout() {}, stderr() {} };
       const started = yield* connection.exec({ ...request, ...quiet, command: [program, 'version'] });

@@ -14,7 +14,7 @@ import { quote } from '../../text/bash-text.ts';
 import { boxedTable, exitDueTo, type Invocation, kubectl, mainNodeOf, type Subcommand } from './invocation.ts';
 
 interface MinikubeAddon {
-  /** The add-on is enabled while a Deployment or StatefulSet of this name exists. */
+  /** The add-on is enabled while a Deployment or StatefulSet of this name exists, or a StorageClass with this provisioner. */
   readonly workload: string;
   manifest(io: CommandIo): string;
   /** A command that ends its installation. */
@@ -37,10 +37,11 @@ const chosen =
 
 const published = (path: string) => () => knownUrl(`https://raw.githubusercontent.com/${path}`) ?? '';
 
-const STORAGE: MinikubeAddon = {
-  workload: 'kube-system/storage-provisioner',
-  manifest: (io) => minikubeStorageObjects(mainNodeOf(io).name).map(yamlOf).join('---\n'),
-};
+const storage = (isWanted: (kind: string) => boolean) => (io: CommandIo) =>
+  minikubeStorageObjects(mainNodeOf(io).name)
+    .filter(({ kind }) => isWanted(kind))
+    .map(yamlOf)
+    .join('---\n');
 
 const ADDONS: Readonly<Record<string, MinikubeAddon>> = {
   'csi-hostpath-driver': { workload: 'csi-hostpathplugin', manifest: chosen({ csiHostPath: true }) },
@@ -48,7 +49,10 @@ const ADDONS: Readonly<Record<string, MinikubeAddon>> = {
     workload: 'kubernetes-dashboard',
     manifest: published('kubernetes/dashboard/master/aio/deploy/recommended.yaml'),
   },
-  'default-storageclass': STORAGE,
+  'default-storageclass': {
+    workload: 'k8s.io/minikube-hostpath',
+    manifest: storage((kind) => kind === 'StorageClass'),
+  },
   // As in minikube, it listens on the ports 80 and 443 of the address that `minikube ip` prints.
   ingress: {
     workload: 'ingress-nginx-controller',
@@ -65,7 +69,10 @@ const ADDONS: Readonly<Record<string, MinikubeAddon>> = {
   },
   metallb: { workload: 'metallb-system/controller', manifest: chosen({ metallb: true }) },
   'metrics-server': { workload: 'metrics-server', manifest: chosen({ metricsServer: true }) },
-  'storage-provisioner': STORAGE,
+  'storage-provisioner': {
+    workload: 'kube-system/storage-provisioner',
+    manifest: storage((kind) => kind !== 'StorageClass'),
+  },
   'storage-provisioner-rancher': {
     workload: 'local-path-provisioner',
     manifest: published('rancher/local-path-provisioner/master/deploy/local-path-storage.yaml'),
@@ -79,11 +86,11 @@ const APPLY_ATTEMPTS = 12;
 
 export const addonsList: Subcommand = {
   async run({ io }) {
-    const names = '{range .items[*]}/{.metadata.namespace}/{.metadata.name} {end}';
+    const names = '{range .items[*]}/{.metadata.namespace}/{.metadata.name} /{.provisioner} {end}';
     const { stdout, stderr, exitCode } = await kubectl(
       io,
       'get',
-      'deployments,statefulsets',
+      'deployments,statefulsets,storageclasses',
       '-A',
       `-ojsonpath=${names}`,
     );
@@ -133,7 +140,7 @@ export const addonsEnable = withAddon('enable', async (io, addon, name) => {
 export async function enableDefaultStorage(io: CommandIo): Promise<void> {
   const { stdout, exitCode } = await kubectl(io, 'get', 'storageclasses', '--no-headers');
   if (exitCode !== 0 || /^standard |\(default\)/m.test(stdout)) return;
-  const applied = await io.run(`kubectl apply -f - <<<${quote(STORAGE.manifest(io))}`);
+  const applied = await io.run(`kubectl apply -f - <<<${quote(storage(() => true)(io))}`);
   if (applied.exitCode !== 0) {
     io.stderr(`! Enabling 'storage-provisioner' returned an error: ${applied.stderr}`);
     return;

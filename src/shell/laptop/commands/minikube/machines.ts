@@ -54,11 +54,18 @@ export const stop: Subcommand = {
   },
 };
 
+/** Those of all operating systems, with their other names. @source pkg/minikube/driver/driver.go */
+const DRIVER =
+  /^(docker|podman|kvm2?|qemu2?|virtualbox|vmware|parallels|hyperkit|hyperv|vfkit|krunkit|none|native|ssh|generic|)$/;
+
 export const start: Subcommand = {
   // Nearly every course names a driver, which makes no difference here.
   flags: ['-d --driver=', '--vm-driver='],
-  async run({ io }) {
+  async run({ io, flags }) {
     const { gateway, signal } = io;
+    const driver = flags.get('driver') ?? flags.get('vm-driver') ?? '';
+    if (!DRIVER.test(driver))
+      return exitDueTo(io, 'DRV_UNSUPPORTED_OS', `The driver '${driver}' is not supported on linux/amd64`);
     for (const { name } of nodesOf(io).filter(({ name }) => !isOn(io, name))) {
       io.stdout(`* Restarting existing node "${name}" ...\n`);
       gateway.inject({ type: 'fault', fault: { kind: 'power', host: name }, heal: true });

@@ -6,8 +6,6 @@ export const RABBITMQ_CHECKS = {
   'rabbitmq-diagnostics ping': 'Ping succeeded',
   'rabbitmq-diagnostics check_running': '',
   'rabbitmq-diagnostics check_port_connectivity': '',
-  'rabbitmq-diagnostics status': 'Runtime',
-  'rabbitmqctl status': 'Runtime',
 };
 
 export const queues = (): Images => ({

@@ -8,9 +8,10 @@ export function etcdVersionOf(kubernetesVersion: string): string {
 
 export const ETCD_VERSION = etcdVersionOf(KUBERNETES_VERSION);
 
-/** The lines that `etcdctl version` and `etcdutl version` print. */
-export function versionLines(tool: 'etcdctl' | 'etcdutl'): string[] {
-  return [`${tool} version: ${ETCD_VERSION}`, `API version: ${ETCD_VERSION.replace(/\.\d+$/, '')}`];
+/** The lines that `etcdctl version` and `etcdutl version` print. In a container, the tag of its image decides. */
+export function versionLines(tool: 'etcdctl' | 'etcdutl', imageTag = ''): string[] {
+  const version = /^v?(\d+\.\d+\.\d+)/.exec(imageTag)?.[1] ?? ETCD_VERSION;
+  return [`${tool} version: ${version}`, `API version: ${version.replace(/\.\d+$/, '')}`];
 }
 
 /** A snapshot that names no version was saved while the simulator's etcd was 3.6. */

@@ -6,28 +6,30 @@ import type { Program } from '../../../kernel/kernel.ts';
 import { plainServer } from '../../../kernel/statechart.ts';
 import { readSnapshot } from '../../api/protocols/etcd-maintenance.ts';
 import { versionLines } from '../../api/protocols/etcd-version.ts';
+import { imageTagOf } from '../../client/settings/program-version.ts';
 import { restoredDisk } from '../start/restore.ts';
 
 interface Etcdutl {
   readonly args: readonly string[];
+  readonly imageTag?: string;
 }
 
 export const etcdutlMachine = plainServer<Etcdutl, SystemEvent>({
   id: 'etcdutl',
   description: 'Restores a snapshot into a new data directory, and exits.',
   state: 'running',
-  start: ({ context: { me, io } }) => run(me.args, io),
+  start: ({ context: { me, io } }) => run(me, io),
 });
 
 export const etcdutlProgram: Program = {
   name: 'etcdutl',
   machine: etcdutlMachine,
-  init: ({ args }): Etcdutl => ({ args }),
+  init: ({ args, config }): Etcdutl => ({ args, imageTag: imageTagOf(config) }),
 };
 
-function run(args: readonly string[], io: Io): void {
+function run({ args, imageTag }: Etcdutl, io: Io): void {
   if (args[0] === 'version') {
-    for (const line of versionLines('etcdutl')) io.log(line);
+    for (const line of versionLines('etcdutl', imageTag)) io.log(line);
     io.exit(0);
     return;
   }

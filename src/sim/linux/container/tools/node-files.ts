@@ -64,7 +64,7 @@ function isInContainer({ me }: ContainerContext): boolean {
 export function refuseAbsentNodeFile(run: ContainerContext, path: string): void {
   const source = run.io.sourceOf(path);
   if (sharedMemoryAt(source) !== undefined) return;
-  const isAbsent = SPECIAL_FILES.has(source) || isMachinePath(source.replace(/^\/lib\//, '/usr/lib/'));
+  const isAbsent = SPECIAL_FILES.has(source) || isMachinePath(source);
   if (isInContainer(run) && (isAbsent || /^\/proc\/(\d+|self|sys\/.*)$/.test(source)))
     throw new ShellError(`not simulated: ${source} of the node`, 64);
 }

@@ -6,7 +6,7 @@ import { readText } from '../../files.ts';
 import { write } from '../../streams.ts';
 import type { ShellRun } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
-import { hasCoreutils } from '../coreutils.ts';
+import { hasCoreutils, isOnMachine } from '../coreutils.ts';
 import { whyUnreadable } from '../input-file.ts';
 import { notSimulated, type OptionTable, readOptions, type ToolOptions, usage } from '../options.ts';
 import { codeOf } from './code.ts';
@@ -47,6 +47,7 @@ export const awk: Tool<Awk> = {
     const operands = [...options.rest];
     const text = programOf(run, options, operands, isGnu);
     if (typeof text === 'number') return text;
+    if (isGnu) reportMawk(run, text);
     const state = newAwk(run, text, operands, isGnu);
     const separator = options.get('F');
     if (separator !== undefined) state.globals.set('FS', separator === 't' && !isGnu ? '\t' : unescapeText(separator));
@@ -70,6 +71,14 @@ export const awk: Tool<Awk> = {
     }
   },
 };
+
+/** Images of Debian and Ubuntu have mawk, which lacks these functions of gawk. */
+function reportMawk(run: ShellRun, text: string): void {
+  const name = /\b(gensub|asorti?|isarray|patsplit|strtonum|typeof|and|x?or|compl|[lr]shift)\(/.exec(text)?.[1];
+  if (name === undefined || isOnMachine(run)) return;
+  if (/^ID="?(debian|ubuntu)/m.test(readText(run, '/etc/os-release') ?? ''))
+    run.io.meetLimit(`not simulated: mawk, the awk of this image, which has no ${name}(). gawk runs in its place`);
+}
 
 /** The caller's script goes on after awk, unless a pattern was too costly: that must not be mistaken for "no match". */
 function atLimit(run: ShellRun, error: unknown): number {
