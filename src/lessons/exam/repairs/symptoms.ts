@@ -44,7 +44,7 @@ const ROWS: readonly Row[] = [
     kind: 'gateway',
     journey: HOME,
     status: 503,
-    causes: ['dns-scaled-to-zero', 'ingress-backend', 'named-port', 'selector-too-narrow'],
+    causes: ['ingress-backend', 'named-port', 'selector-too-narrow'],
   },
   {
     kind: 'gateway',
@@ -52,7 +52,6 @@ const ROWS: readonly Row[] = [
     status: 502,
     causes: [
       'claim-missing',
-      'corefile-typo',
       'dead-webhook',
       'dns-rights',
       'dns-zone',
@@ -97,7 +96,7 @@ const ROWS: readonly Row[] = [
   {
     kind: 'no-answer',
     journey: LIST,
-    causes: ['policy-label', 'proxy-gone', 'scaled-to-zero', 'service-port', 'service-selector'],
+    causes: ['dns-scaled-to-zero', 'policy-label', 'proxy-gone', 'scaled-to-zero', 'service-port', 'service-selector'],
   },
   {
     kind: 'not-found',
@@ -135,6 +134,7 @@ const ROWS: readonly Row[] = [
     journey: LIST,
     status: 504,
     causes: [
+      'corefile-typo',
       'account-deleted',
       'configmap-deleted',
       'dns-selector',
