@@ -58,7 +58,7 @@ export function plainWorld(contents: Contents = {}) {
   /** @param value  undefined deletes the key */
   function writeKey(key: string, value: KubeObject | string | undefined): void {
     commit(key, value);
-    // Readers recognise a store by its last write, so that must differ from those of all other stores.
+    // Caches recognise a world by its store, so each store must differ from all others.
     commit('/registry/leases/last', String(writes++));
     state.steps++;
   }

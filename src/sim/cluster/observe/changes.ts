@@ -20,8 +20,8 @@ export interface StoreReader<View> {
 export function createStoreReader<View>(kindName: string, viewOf: (object: KubeObject) => View): StoreReader<View> {
   const kind = findKind(kindName);
   const prefix = kind ? storageRange(kind) : '';
-  let last: StoredKeyValue | undefined;
   let seen = -1;
+  let seenHash = 0;
   let keys: string[] = [];
   let views: readonly View[] = [];
 
@@ -64,16 +64,21 @@ export function createStoreReader<View>(kindName: string, viewOf: (object: KubeO
         if (views.length > 0) views = [];
         return views;
       }
-      // After a rewind, or with another member's store, the history may differ: then the last entry read is missing.
-      const known = seen >= 0 ? store.log[logPosition(store, seen + 1) - 1] : undefined;
-      const isContinued = known !== undefined && known.modRevision === last?.modRevision && known.hash === last.hash;
-      if (!isContinued) readAll(store);
-      else if (store.revision > seen) readSince(store, logPosition(store, seen + 1));
+      // After a rewind, or in a copy, the history may differ although its last change is the same heartbeat. So the hash of the whole store decides.
+      const position = logPosition(store, seen + 1);
+      const isContinued = seen >= 0 && hashBefore(store, position) === seenHash;
+      if (isContinued) readSince(store, position);
+      else readAll(store);
       seen = store.revision;
-      last = store.log.at(-1);
+      seenHash = store.hash;
       return views;
     },
   };
+}
+
+/** The hash that the store had before the changes from this position of its log on. */
+function hashBefore({ hash, log }: Mvcc, position: number): number {
+  return log.slice(position).reduce((rest, change) => (rest - change.hash) >>> 0, hash);
 }
 
 function objectIn(stored: StoredKeyValue | undefined): KubeObject | undefined {
