@@ -127,7 +127,7 @@ export class Dispatcher {
     const shell = isTyping(model) ? tutor.shell : undefined;
     const isLeftOver = name === 'enter' && this.#hasConfirmedSaving;
     this.#hasConfirmedSaving = false;
-    // These keys detach the real kubectl, so whoever presses them in a pod does not want to quit.
+    // Ctrl-P Ctrl-Q detaches the real kubectl from a container. So inside a pod, Ctrl-Q after Ctrl-P does not quit the tutor.
     const detaches = this.#lastKey === 'ctrl+p' && name === 'ctrl+q';
     this.#lastKey = name;
     if (detaches && shell?.refuseDetaching()) return true;
