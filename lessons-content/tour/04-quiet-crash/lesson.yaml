@@ -13,7 +13,7 @@ sources: ["kubernetes/kubernetes#76589"]
 world:
   cluster: small
   clock: "17:10"
-  settle: 420s
+  settle: 520s
   manifests: [lighthouse.yaml]
   breaks:
     - at: 12s
