@@ -8,6 +8,7 @@ concepts: [StatefulSet, headless Service, volumeClaimTemplates]
 skills: [statefulsets]
 certs: [CKAD/workload-types, CKAD/volumes, KCNA/storage]
 teaches:
+  commands: [kubectl scale statefulset, kubectl get pvc]
   terms: [StatefulSet, headless Service]
 needs:
   commands: [kubectl get, kubectl exec, kubectl apply, kubectl delete, kubectl scale, kubectl rollout, kubectl -o]

@@ -8,7 +8,7 @@ concepts: [DaemonSet, taints, tolerations, nodeSelector]
 skills: [daemonsets]
 certs: [CKA/pod-placement, CKAD/workload-types, KCNA/scheduling]
 teaches:
-  commands: [kubectl taint]
+  commands: [kubectl taint, kubectl label node, kubectl get daemonset]
   terms: [DaemonSet, taint, toleration]
 needs:
   commands: [kubectl get, kubectl apply, kubectl describe, kubectl delete, kubectl label, kubectl -l, nano]

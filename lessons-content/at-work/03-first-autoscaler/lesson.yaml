@@ -8,7 +8,7 @@ concepts: [HorizontalPodAutoscaler, HPA, autoscaling, requests, metrics-server]
 skills: [autoscaling]
 certs: [CKA/autoscaling, CKAD/resource-requirements]
 teaches:
-  commands: [kubectl autoscale]
+  commands: [kubectl autoscale, kubectl get hpa]
   terms: [HorizontalPodAutoscaler]
 needs:
   commands: [kubectl get, kubectl top, kubectl apply, kubectl delete, kubectl scale, kubectl describe, nano]

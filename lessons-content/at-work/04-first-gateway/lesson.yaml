@@ -8,6 +8,7 @@ concepts: [Gateway API, Gateway, HTTPRoute, GatewayClass, allowedRoutes, Ingress
 skills: [gateways]
 certs: [CKA/gateway-api]
 teaches:
+  commands: [kubectl get gateway, kubectl describe httproute]
   terms: [Gateway API]
 needs:
   commands: [kubectl get, kubectl apply, kubectl describe, kubectl delete, kubectl label, kubectl logs, kubectl -n]

@@ -8,6 +8,7 @@ concepts: [Pod Security Standards, Pod Security Admission, securityContext, runA
 skills: [pod-security]
 certs: [CKAD/security-contexts, CKS/pod-security-standards]
 teaches:
+  commands: [kubectl label ns, kubectl get events]
   terms: [Pod Security]
 needs:
   commands: [kubectl get, kubectl exec, kubectl label, kubectl rollout, kubectl run, kubectl describe, kubectl logs, kubectl apply, kubectl delete, kubectl set, kubectl -l, nano]

@@ -8,7 +8,7 @@ concepts: [Kustomize, overlay, patch]
 skills: [kustomize]
 certs: [CKAD/kustomize, CKA/helm-kustomize]
 teaches:
-  commands: [kubectl kustomize, kubectl diff]
+  commands: [kubectl kustomize, kubectl diff, kubectl apply -k]
   terms: [Kustomize]
 needs:
   commands: [kubectl apply, kubectl get, kubectl scale, nano]

@@ -8,7 +8,7 @@ concepts: [Deployment, ReplicaSet, replicas]
 skills: [deployments]
 certs: [CKA/self-healing, CKAD/workload-types, KCNA/core-concepts]
 teaches:
-  commands: [kubectl create, kubectl edit, kubectl scale]
+  commands: [kubectl create, kubectl edit, kubectl scale, kubectl create deployment]
   terms: [Deployment, replica, ReplicaSet, controller]
 needs:
   commands: [kubectl get, kubectl delete, kubectl -l, nano]

@@ -8,7 +8,7 @@ concepts: [Deployment, rollout, rollback, ReplicaSet]
 skills: [rollouts]
 certs: [CKA/rollouts, CKAD/rolling-updates, KCNA/delivery]
 teaches:
-  commands: [kubectl set, kubectl rollout]
+  commands: [kubectl set, kubectl rollout, kubectl set image, kubectl rollout status, kubectl rollout undo]
   terms: [rollout]
 needs:
   commands: [kubectl get, kubectl exec, kubectl logs, kubectl -l]

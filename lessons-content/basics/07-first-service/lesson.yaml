@@ -8,7 +8,7 @@ concepts: [Service, selector, endpoints]
 skills: [services]
 certs: [CKA/service-types, CKAD/services, KCNA/networking]
 teaches:
-  commands: [kubectl expose]
+  commands: [kubectl expose, kubectl describe service]
   terms: [Service]
 needs:
   commands: [kubectl get, kubectl exec, kubectl describe, kubectl edit, kubectl delete, kubectl -l, kubectl -o, kubectl logs, kubectl set]

@@ -8,6 +8,7 @@ concepts: [DNS, Service, environment variables]
 skills: [service-names]
 certs: [CKA/coredns, CKAD/services, KCNA/networking]
 teaches:
+  commands: [nslookup, kubectl get services]
   terms: [CoreDNS]
 needs:
   commands: [kubectl get, kubectl exec, kubectl logs, kubectl apply, kubectl expose, nano]

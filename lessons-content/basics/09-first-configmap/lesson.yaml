@@ -8,6 +8,7 @@ concepts: [ConfigMap, environment variables]
 skills: [configmaps]
 certs: [CKA/configuration, CKAD/configmaps]
 teaches:
+  commands: [kubectl create configmap, kubectl rollout restart]
   terms: [ConfigMap]
 needs:
   commands: [kubectl get, kubectl create, kubectl exec, kubectl apply, kubectl rollout, kubectl describe, kubectl delete, kubectl -o, nano, kubectl edit, kubectl scale]

@@ -8,6 +8,7 @@ concepts: [Secret, environment variables]
 skills: [secrets]
 certs: [CKA/configuration, CKAD/secrets, KCNA/security]
 teaches:
+  commands: [kubectl create secret, base64 -d]
   terms: [Secret]
 needs:
   commands: [kubectl get, kubectl create, kubectl apply, kubectl delete, kubectl describe, kubectl -o, kubectl -l, nano, kubectl rollout]

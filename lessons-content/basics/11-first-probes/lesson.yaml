@@ -8,6 +8,7 @@ concepts: [readiness probe, liveness probe]
 skills: [probes]
 certs: [CKA/self-healing, CKAD/probes]
 teaches:
+  commands: [kubectl rollout restart, kubectl get pods]
   terms: [probe]
 needs:
   commands: [kubectl get, kubectl exec, kubectl rollout, kubectl apply, kubectl -l, nano]

@@ -8,7 +8,7 @@ concepts: [requests, limits, scheduling]
 skills: [resources]
 certs: [CKAD/resource-requirements, CKA/resource-usage, KCNA/scheduling]
 teaches:
-  commands: [kubectl top]
+  commands: [kubectl top, kubectl set resources]
   terms: [request, limit]
 needs:
   commands: [kubectl get, kubectl describe, kubectl logs, kubectl apply, kubectl scale, kubectl set, kubectl -l, nano]

@@ -8,6 +8,7 @@ concepts: [Job, CronJob]
 skills: [jobs]
 certs: [CKAD/workload-types, KCNA/core-concepts]
 teaches:
+  commands: [kubectl create job, kubectl create cronjob]
   terms: [Job, CronJob]
 needs:
   commands: [kubectl get, kubectl logs, kubectl create, kubectl apply, kubectl delete, kubectl -l, nano]

@@ -8,6 +8,7 @@ concepts: [volume, PersistentVolumeClaim, StorageClass]
 skills: [volumes]
 certs: [CKA/volume-claims, CKAD/volumes, KCNA/storage]
 teaches:
+  commands: [kubectl get pvc, kubectl describe deployment]
   terms: [volume, PersistentVolumeClaim, PersistentVolume, StorageClass]
 needs:
   commands: [kubectl get, kubectl exec, kubectl apply, kubectl delete, kubectl describe, kubectl -l, nano, kubectl rollout]

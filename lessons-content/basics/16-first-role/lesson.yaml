@@ -8,7 +8,7 @@ concepts: [RBAC, ServiceAccount, Role, RoleBinding]
 skills: [rbac]
 certs: [CKA/rbac, CKAD/access-control, CKAD/service-accounts, KCNA/security]
 teaches:
-  commands: [kubectl auth]
+  commands: [kubectl auth, kubectl auth can-i, kubectl create role, kubectl create rolebinding]
   terms: [RBAC, ServiceAccount, API server]
 needs:
   commands: [kubectl get, kubectl create, kubectl describe, kubectl apply, kubectl -n, nano]

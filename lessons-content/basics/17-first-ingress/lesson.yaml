@@ -8,6 +8,7 @@ concepts: [Ingress, ingress controller, Service]
 skills: [ingress]
 certs: [CKA/ingress, CKAD/ingress, KCNA/networking]
 teaches:
+  commands: [kubectl create ingress, kubectl describe ingress]
   terms: [Ingress]
 needs:
   commands: [kubectl get, kubectl create, kubectl describe, kubectl edit, kubectl delete, kubectl -n]

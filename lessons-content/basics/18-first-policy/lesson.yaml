@@ -8,6 +8,7 @@ concepts: [NetworkPolicy, labels]
 skills: [network-policies]
 certs: [CKA/network-policies, CKAD/network-policies, KCNA/security]
 teaches:
+  commands: [kubectl describe networkpolicy, kubectl get pods --show-labels]
   terms: [NetworkPolicy]
 needs:
   commands: [kubectl get, kubectl exec, kubectl apply, kubectl describe, kubectl label, nano, kubectl edit]

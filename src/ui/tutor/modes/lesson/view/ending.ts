@@ -1,6 +1,6 @@
 /** The texts of a lesson's last step: the page about the cause, the ending, and what `more` opens. */
 
-import { isInPartOne, OPENERS } from '../../../../../lessons/format/lesson/course.ts';
+import { OPENERS } from '../../../../../lessons/format/lesson/course.ts';
 import { namesCause, splitDebrief } from '../../../../../lessons/format/lesson/debrief.ts';
 import type { Lesson } from '../../../../../lessons/format/lesson/lesson.ts';
 import { lastTask } from '../../../../../lessons/format/lesson/tasks.ts';
@@ -61,22 +61,21 @@ export function endTextsOf(lesson: Lesson, language: Language, facts: EndFacts, 
   if (appendix !== undefined) return { shown: [...remarks, ...essential], more: [appendix, report, route] };
   if (page === undefined) return { shown: [...remarks, ...essential, recheck, report, route], more: later };
 
-  const [explanation, examples] = withoutExamples(essential.join('\n\n'), lesson);
-  const taught = (lesson.teaches?.commands ?? []).filter((command) => Object.hasOwn(commandWords[language], command));
-  // The examples stand in for the commands of `teaches`.
-  const [commands, spare] = taught.length > 0 ? [commandsText(taught, language), examples] : [examples, ''];
+  const explanation = essential.join('\n\n');
+  const taught = listedCommands(lesson.teaches?.commands ?? [], language);
+  const commands = commandsText(taught, language);
   if (endsWithRepair(lesson)) {
     const shown = page === 'cause' ? [...remarks, explanation, recheck] : [inBold(keep), commands, route];
-    return { shown, more: [spare, ...later, report] };
+    return { shown, more: [...later, report] };
   }
   const [brief, rest] = taught.length > mostCommandsBesideText ? ['', explanation] : [explanation, ''];
-  return { shown: [inBold(keep), ...remarks, brief, commands, route], more: [rest, spare, ...later, recheck, report] };
+  return { shown: [inBold(keep), ...remarks, brief, commands, route], more: [rest, ...later, recheck, report] };
 }
 
-/** In Part 1, a block of code in the debrief lists the forms of the lesson's commands. */
-function withoutExamples(markdown: string, lesson: Lesson): [prose: string, examples: string] {
-  const [block = ''] = (isInPartOne(lesson) && /^```text\n[\s\S]*?^```$/m.exec(markdown)) || [];
-  return [markdown.replace(block, '').trim(), block];
+/** `kubectl rollout` is left out beside `kubectl rollout undo`, which says more. */
+function listedCommands(taught: readonly string[], language: Language): string[] {
+  const known = taught.filter((command) => Object.hasOwn(commandWords[language], command));
+  return known.filter((command) => !known.some((other) => other.startsWith(`${command} `)));
 }
 
 function inBold(markdown: string): string {
@@ -86,6 +85,7 @@ function inBold(markdown: string): string {
 
 function commandsText(commands: readonly string[], language: Language): string {
   const { canUse } = lessonEndWords[language];
+  if (commands.length === 0) return '';
   if (commands.length > mostRowsOfCommands) return `**${canUse}** ${commands.map((each) => quoted(each)).join(', ')}.`;
   const rows = commands.map((command) => `| ${quoted(command)} | ${commandWords[language][command]} |`);
   return [`| ${canUse} | |`, '|---|---|', ...rows].join('\n');

@@ -7,7 +7,6 @@ import { tinyTutor } from '../open/tiny-provider.ts';
 const SUCCESS = 'Keep **this**.\n\n```sh\n$ ls done\n```';
 const RECHECK = '**After your change:** `$ ls done`\n\n```text\ndone\n```';
 const REPORT = '**This time.** You solved the task yourself, unaided.';
-const EXAMPLES = '```text\ntouch NAME\n```';
 const teaching = (...commands: string[]) => ({ teaches: { commands, terms: [] } });
 
 function lessonOf(debrief: string, more: object = {}, words: object = {}) {
@@ -68,11 +67,9 @@ test.each([
   expect(view().stepIndex).toBe(0);
 });
 
-test('in Part 1, the examples of the debrief stand in for the commands', async () => {
-  const { run, view } = await finished(`One.\n\n${EXAMPLES}`, { id: 'first-pod', track: 'basics' });
-  expect(view().text).toBe(`One.\n\n${RECHECK}`);
-  run.next();
-  expect(view().text).toBe(`**Keep this.**\n\n${EXAMPLES}`);
+test('a command is left out beside one of its subcommands', async () => {
+  const { view } = await finished('Built.', { mode: 'learn', ...teaching('kubectl set', 'kubectl set image', 'ssh') });
+  expect(view().text.match(/`.*`/g)).toEqual(['`kubectl set image`', '`ssh`']);
 });
 
 test.each<[string, object, object, boolean, string[]]>([
