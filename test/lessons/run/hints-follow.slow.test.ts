@@ -193,7 +193,7 @@ test('the note on an added file ends when the file is removed again', async () =
   const { run, type } = await open('kubelet', 'static');
   const repairs = () => run.moments().flatMap(({ repair }) => repair?.text.en || []);
   await type('ssh node-2 cp menu.yaml /etc/kubernetes/manifests', 'true', 'true', 'true');
-  expect(repairs()).toEqual(['menu.yaml added']);
+  expect(repairs()).toEqual(['you added menu.yaml']);
   await type('ssh node-2 rm /etc/kubernetes/manifests/menu.yaml');
   expect(repairs()).toEqual([]);
 });

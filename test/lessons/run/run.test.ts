@@ -342,7 +342,7 @@ describe('a command', () => {
     await create('a');
     await create('later');
     expect(run.keep().moments?.edits.map(({ name }) => name)).toEqual(['ConfigMap demo', 'ConfigMap a']);
-    expect(run.moments()).toMatchObject([{ isPresent: false, repair: { text: { en: 'ConfigMap a created' } } }]);
+    expect(run.moments()).toMatchObject([{ isPresent: false, repair: { text: { en: 'you created ConfigMap a' } } }]);
     expect(run.moments()).toBe(run.moments());
   });
 });

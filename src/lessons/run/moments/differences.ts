@@ -2,6 +2,7 @@
 import { isRecord, type JsonObject } from '../../../sim/lib/is-record.ts';
 import { type Change, isHidden } from './edit.ts';
 import { pairsOf } from './pairs.ts';
+import { type Part, partOf, sourceOfVariable } from './parts.ts';
 import { type Difference, settingIn, textDifferences, wordDifferences } from './text-differences.ts';
 
 const MAX_DEPTH = 30;
@@ -53,7 +54,11 @@ function ofLabels(label: string, before: JsonObject, after: JsonObject): Differe
   if (!/^(labels|\w*[sS]elector)$/.test(label) || sides.flat().some(([, value]) => !isScalar(value))) return undefined;
   const [old = [], fresh = []] = sides.map((side) => side.map(([key, value]) => `${key.split('/').at(-1)}=${value}`));
   const pairs = pairsOf(old, fresh, (pair) => settingIn(pair).label);
-  return pairs.map(([was, is]) => ({ label: label === 'labels' ? 'label' : label, before: was, after: is }));
+  return pairs.map(([was, is]) => {
+    if (label !== 'labels') return { label, before: was, after: is };
+    const part: Part | undefined = was && is ? undefined : { kind: 'label', name: was ?? is ?? '' };
+    return { label: 'label', before: was, after: is, part };
+  });
 }
 
 function ofRecords(label: string, before: JsonObject, after: JsonObject, depth: number): Difference[] {
@@ -66,20 +71,26 @@ function ofRecords(label: string, before: JsonObject, after: JsonObject, depth: 
     return !vagueFields.test(key) || label === '' ? key : isVariable ? name : label;
   };
   const keys = Object.keys(isVariable ? others : { ...before, ...after });
-  return keys.flatMap((key) => ofValues(labelOf(key), before[key], after[key], depth));
+  const found = keys.flatMap((key) => ofValues(labelOf(key), before[key], after[key], depth));
+  const source = sourceOfVariable(after);
+  if (!isVariable || source === undefined || source === sourceOfVariable(before)) return found;
+  return found.map((difference) => ({ ...difference, part: { kind: 'source', name, source } }));
 }
 
-/** A part that was added or removed is called by its only value, if it has just one. */
+/** What was added or removed has the label of its only value, if it has just one. A list of known parts is told item by item. */
 function ofOneSide(label: string, before: unknown, after: unknown, depth: number): Difference[] {
   const value = before ?? after;
+  const part = partOf(label, value);
   const sided = (text: string): Difference[] => [
-    { label, before: before === undefined ? undefined : text, after: after === undefined ? undefined : text },
+    { label, before: before === undefined ? undefined : text, after: after === undefined ? undefined : text, part },
   ];
   if (isScalar(value)) return sided(String(value).includes('\n') ? '' : String(value));
   const empty = Array.isArray(value) ? [] : {};
   const inner = ofValues(label, before ?? empty, after ?? empty, depth);
   const isTelling = inner.length === 1 && inner[0]?.label !== 'type' && !wholeFields.test(label);
-  return isTelling || (inner.length === 0 && Array.isArray(value)) ? inner : sided(nameOf(value));
+  if (part) return isTelling ? inner.map((difference) => ({ ...difference, part })) : sided(nameOf(value));
+  const hasOnlyParts = inner.length > 0 ? inner.every((each) => each.part) : Array.isArray(value);
+  return isTelling || hasOnlyParts ? inner : sided(nameOf(value));
 }
 
 /** A taint or a toleration has a key; most other items have a name. */

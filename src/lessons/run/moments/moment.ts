@@ -33,7 +33,7 @@ export interface Moment extends Pick<Problem, 'task' | 'at' | 'words'> {
 export interface Repair {
   /** The full name of the thing that the learner has changed. Undefined if that is not known, as in a lesson that an earlier release has saved. */
   readonly at: string | undefined;
-  /** Empty if it is not one short value. */
+  /** Empty if it has no short form, or if only its command is known. */
   readonly text: LocalizedText;
   /** The name of the changed thing; empty if the text has it. */
   readonly owner: string;

@@ -89,8 +89,7 @@ function repairOf(chosen: Candidate | undefined, { atUs }: End): Repair {
   if (!chosen) return { at: undefined, text: { en: '', es: '' }, owner: '', atUs };
   const { edit, differences, isTemporary } = chosen;
   const text = describeChange(edit, differences, isTemporary);
-  const isUnnamed =
-    edit.kind === 'action' ? edit.at.startsWith('node/') : differences.length > 0 && !text.en.includes(edit.name);
+  const isUnnamed = differences.length > 0 && !text.en.includes(edit.name);
   // A file on the laptop is drawn at kubectl, but its own name says more.
   const owner = edit.kind === 'file' && edit.at === 'kubectl' ? edit.name : shortName(edit.at);
   return { at: edit.at, text, owner: isUnnamed ? owner : '', atUs };

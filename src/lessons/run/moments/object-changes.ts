@@ -27,7 +27,7 @@ export function changesOfRequest(state: KernelState, revision: number, api: ApiR
     return [{ ...restart(at, command), isScratch: true }];
   const isReplaced = after === undefined || isDeleting(after) || after.metadata.uid !== before?.metadata.uid;
   if (resource === 'pods' && ownerReferences.length > 0 && isReplaced) return [restart(at, command)];
-  if (command === 'kubectl rollout restart') return [restart(at, `rollout restart ${name}`)];
+  if (command === 'kubectl rollout restart') return [restart(at, command)];
   if (isBeforeLost || subresource === 'approval') return [action(at, command)];
   const [was, is] = [before, remainsOf(before, after)].map((version) => version && writtenPartOf(version));
   const isScratch = resource === 'pods' && before === undefined;

@@ -5,8 +5,10 @@ import { fileOn } from '../../../sim/cluster/observe/machines.ts';
 import { describeFault, type Host, isChange, type KernelState, type LoggedInput } from '../../../sim/cluster/world.ts';
 import { action, type Change, hidden, restart } from './edit.ts';
 import { changesOfRequest } from './object-changes.ts';
-import { LONGEST_REPAIR } from './repair-text.ts';
 import { shortName, targetOnHost } from './target.ts';
+
+/** Of a longer line, only the first words are compared with the cure of an incident. */
+const LONGEST_COMMAND = 44;
 
 /** The cluster before a command. etcd keeps the earlier objects itself. */
 export interface Before {
@@ -87,7 +89,7 @@ function verbsOf(line: string): string {
 
 function shortened(line: string): string {
   const start = line.split(' ').slice(0, 3).join(' ');
-  return [line, start].find(({ length }) => length <= LONGEST_REPAIR) ?? verbsOf(line);
+  return [line, start].find(({ length }) => length <= LONGEST_COMMAND) ?? verbsOf(line);
 }
 
 function changeOfUnit({ running }: Before, host: string, verb: string, unit: string): Change[] {

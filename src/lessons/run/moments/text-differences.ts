@@ -1,5 +1,6 @@
 /** Compares two versions of a text line by line, and reads each line as a setting or as flags. */
 import { pairsOf } from './pairs.ts';
+import type { Part } from './parts.ts';
 
 export interface Difference {
   /** The field, the flag or the setting: `port`, `--bind`, `clusterDomain`. Empty for a line that has no such form. */
@@ -9,6 +10,8 @@ export interface Difference {
   readonly after: string | undefined;
   /** The file or the field that has this line. */
   readonly within?: string;
+  /** The whole thing that was added or removed with this value. */
+  readonly part?: Part | undefined;
 }
 
 /** Longer texts are not compared line by line. */

@@ -133,8 +133,6 @@ export interface Note {
   readonly at: string | undefined;
   /** Without a sign. */
   readonly text: string;
-  /** Only for a repair: the words of the cause that the repair has removed. */
-  readonly was?: string | undefined;
 }
 
 /** Whether the subject is how pods are found, by their labels or addresses. Their ReplicaSets and containers would distract from it. */

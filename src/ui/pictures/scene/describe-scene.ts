@@ -64,12 +64,10 @@ function isSaidOfPods({ at, moment }: Note, scene: Scene): boolean {
 }
 
 function noteOf(note: Note, scene: Scene): string {
-  const { at, moment, text, was } = note;
+  const { at, moment, text } = note;
   const words = sceneWordsIn[scene.language];
   const thing = isOfCluster(scene) ? thingsOf(scene).find(({ key }) => key === at) : undefined;
   const heading = moment === 'cause' || moment === 'mended' ? words[moment] : isFault(note) ? words.problem : '';
   const title = thing && moment !== 'beat' && !text.includes(thing.name) ? titleOf(thing) : '';
-  return (
-    [...new Set([heading, title, text])].filter((part) => part !== '').join(': ') + (was ? ` (${words.was(was)})` : '')
-  );
+  return [...new Set([heading, title, text])].filter((part) => part !== '').join(': ');
 }

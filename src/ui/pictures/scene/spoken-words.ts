@@ -2,7 +2,6 @@
 import { type Bilingual, counted } from '../../../sim/lib/language.ts';
 
 const en = {
-  was: (cause: string) => (cause.includes(': ') ? `was “${cause}”` : `was: ${cause}`),
   picks: 'picks',
   noPods: 'no pods',
   more: (count: number) => `+${count} more`,
@@ -17,7 +16,6 @@ const en = {
 };
 
 const es: typeof en = {
-  was: (cause) => (cause.includes(': ') ? `antes «${cause}»` : `antes: ${cause}`),
   picks: 'elige',
   noPods: 'sin pods',
   more: (count) => `+${count} más`,

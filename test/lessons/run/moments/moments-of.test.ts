@@ -34,7 +34,7 @@ const saying = (en: string) => ({ words: { en, es: en } });
 
 /**
  * The edits come a second and an input apart.
- * @returns for each problem its repair with the owner, or else whether it is present
+ * @returns for each problem its repair with the owner, the place of a repair without words, or else whether it is present
  */
 function outcomes(
   problems: readonly (Partial<Problem> & { endsAt?: number })[],
@@ -48,7 +48,7 @@ function outcomes(
   );
   return momentsOf(all, edits, new Map(ends)).map(({ repair, isDated, isPresent }) =>
     repair
-      ? `${repair.owner && `${repair.owner}: `}${repair.text.en}`
+      ? `${repair.owner && `${repair.owner}: `}${repair.text.en || (repair.at ?? '')}`
       : !isPresent
         ? 'gone'
         : isDated
@@ -123,7 +123,7 @@ test.each<[string, Partial<Problem> & { endsAt?: number }, Written[], string]>([
     'a value in the place of one that it names',
     saying('has old'),
     [object('web', { old: 1, a: 1 }, { fresh: 1, a: 2 })],
-    'web: fresh: 1 added, old: 1 removed',
+    'web: you added fresh: 1, you removed old: 1',
   ],
   [
     'a value beside one that it names',
@@ -135,7 +135,7 @@ test.each<[string, Partial<Problem> & { endsAt?: number }, Written[], string]>([
     'the deletion of an object that it names',
     saying('Service db is in the way'),
     [object('db', {}), PORT],
-    'Service db deleted',
+    'you deleted Service db',
   ],
   ['the creation of such an object', saying('Service db'), [object('db', undefined, {}), PORT], 'web: port 81 → 80'],
   ['scratch work', {}, [DB, { ...FILE, isScratch: true }], 'db: size 1 → 2'],
@@ -155,15 +155,10 @@ test.each<[string, Partial<Problem> & { endsAt?: number }, Written[], string]>([
     'one that creates and deletes',
     {},
     [object('a', undefined, {}), { ...object('b', {}), inputs: 0 }],
-    'Service a created',
+    'you created Service a',
   ],
   ['a restart after a change', {}, [DB, other('restart', 'restart it')], 'db: size 1 → 2'],
-  [
-    'a restart at its place',
-    {},
-    [DB, other('restart', 'restart web', WEB), other('restart', 'restart it')],
-    'ran restart web',
-  ],
+  ['a restart at its place', {}, [DB, other('restart', 'restart web', WEB), other('restart', 'restart it')], WEB],
   ['such a restart before a change', {}, [other('restart', 'restart web', WEB), DB], 'db: size 1 → 2'],
   [
     'such a restart after a ConfigMap',
@@ -171,11 +166,11 @@ test.each<[string, Partial<Problem> & { endsAt?: number }, Written[], string]>([
     [set('c', 'a', 1, 2, 'ConfigMap'), other('restart', 'restart web', WEB)],
     'c: a 1 → 2',
   ],
-  ['only restarts', {}, [other('restart', 'first'), other('restart', 'second')], 'ran second'],
-  ['a start after a change', {}, [DB, other('start', 'kubelet')], 'kubelet stopped → running'],
+  ['only restarts', {}, [other('restart', 'first'), other('restart', 'second', 'etcd')], 'etcd'],
+  ['a start after a change', {}, [DB, other('start', 'kubelet')], 'you started kubelet'],
   ['a start after a file', {}, [FILE, other('start', 'kubelet')], 'kubelet: dns a → b'],
-  ['an action on a machine', {}, [other('action', 'swapoff', 'node/default/n')], 'n: ran swapoff'],
-  ['an action on a program', {}, [other('action', 'defrag')], 'ran defrag'],
+  ['an action on a machine', {}, [other('action', 'swapoff', 'node/default/n')], 'node/default/n'],
+  ['an action on a program', {}, [other('action', 'defrag')], 'cp-1/kubelet'],
   [
     'a change for a while',
     {},
@@ -187,7 +182,7 @@ test.each<[string, Partial<Problem> & { endsAt?: number }, Written[], string]>([
     'such a change, and a restart at its place',
     {},
     [PORT, set('web', 'port', 80, 81), other('restart', 'restart web', WEB)],
-    'ran restart web',
+    WEB,
   ],
   ['such a change elsewhere', {}, [DB, set('db', 'size', 2, 1)], ''],
   ['an edit, while it is present', { state: 'present' }, [PORT], 'dated'],
@@ -232,21 +227,16 @@ test.each<[string, string, Written[], string]>([
     [set('web', 'labels', { app: 'wbe' }, { app: 'web' }), DB],
     'web: label app=wbe → app=web',
   ],
-  ['a new object at its place', 'apply', [object('web', undefined, {}), DB], 'Service web created'],
+  ['a new object at its place', 'apply', [object('web', undefined, {}), DB], 'you created Service web'],
   ['an object that its cure names', 'patch db size 2', [DB, set('cache', 'size', 1, 2)], 'db: size 1 → 2'],
-  ['an object that its cure deletes', 'delete service db', [object('db', {})], 'Service db deleted'],
+  ['an object that its cure deletes', 'delete service db', [object('db', {})], 'you deleted Service db'],
   ['an object of another kind', 'delete secret db', [object('db', {})], 'gone'],
   ['the file of its cure', 'ssh cp-1 sed dns b /etc/a.conf', [FILE, other('start', 'kubelet')], 'kubelet: dns a → b'],
   ['that file on another machine', 'ssh cp-2 sed dns b /etc/a.conf', [FILE], 'gone'],
   ['another file', 'ssh cp-1 sed dns b /etc/b.conf', [FILE], 'gone'],
-  [
-    'the start of its cure',
-    'ssh cp-1 systemctl start kubelet',
-    [other('start', 'kubelet')],
-    'kubelet stopped → running',
-  ],
+  ['the start of its cure', 'ssh cp-1 systemctl start kubelet', [other('start', 'kubelet')], 'you started kubelet'],
   ['a start after a file', 'ssh cp-1 systemctl start kubelet', [FILE, other('start', 'kubelet')], 'gone'],
-  ['the action of its cure', 'ssh n swapoff', [other('action', 'swapoff', 'node/default/n')], 'n: ran swapoff'],
+  ['the action of its cure', 'ssh n swapoff', [other('action', 'swapoff', 'node/default/n')], 'node/default/n'],
   ['a restart', 'ssh cp-1 restart', [other('restart', 'restart')], 'gone'],
   ['a single change at its place', 'apply 80', [PORT, set('db', 'port', 81, 80)], 'web: port 81 → 80'],
   ['two unlike changes', 'apply 80', [PORT, DB], 'gone'],

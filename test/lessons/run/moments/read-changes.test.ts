@@ -57,7 +57,7 @@ test.each<[method: string, object: string, line: string, change: string | undefi
   ['DELETE', 'pod/bare', '', 'object at pod/default/bare: Pod bare'],
   ['PUT', 'pod/new', '', 'scratch object at pod/default/new: Pod new'],
   ['PUT', 'replicaset/r owner: Deployment/web', '', 'object at replicaset/default/r: ReplicaSet r'],
-  ['PUT', 'deployment/web', 'kubectl rollout restart x', 'restart at deployment/default/web: rollout restart web'],
+  ['PUT', 'deployment/web', 'kubectl rollout restart x', 'restart at deployment/default/web: kubectl rollout restart'],
   [
     'PUT',
     'csr/c',

@@ -82,9 +82,7 @@ test('an incident continues after quitting, whatever the catalogue has become, a
   await waitUntil(second, () => second.tutor.state.lesson?.result !== undefined);
   while (!second.tutor.state.lesson?.isFinished) second.tutor.give('nextStep');
   await second.sees('Incident closed');
-  expect(second.tutor.cluster.scene('en').notes).toMatchObject([
-    { moment: 'mended', text: 'pathType Exact → Prefix', was: 'pathType Exact matches only /' },
-  ]);
+  expect(second.tutor.cluster.scene('en').notes).toMatchObject([{ moment: 'mended', text: 'pathType Exact → Prefix' }]);
   const { text } = second.tutor.state.lesson;
   expect(text).toMatch(/\n✗+■+\n *↑[ ↑]*✓\n/);
   expect(spoken(text).join('\n')).toMatch(

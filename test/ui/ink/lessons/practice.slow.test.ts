@@ -243,7 +243,7 @@ test(
     for (const line of ['solution', 'solution', '', '']) await app.run(line);
     await app.sees('Solved');
     expect(app.tutor.cluster.scene('en').notes).toContainEqual(
-      expect.objectContaining({ text: 'ConfigMap two created' }),
+      expect.objectContaining({ text: 'you created ConfigMap two' }),
     );
     for (const line of ['', '']) await app.run(line);
     await app.sees('Enter ▸ the next hardening drills');

@@ -151,18 +151,18 @@ describe('wires', () => {
 });
 
 describe('notes', () => {
-  const was = 'web calls port 8080; api has 8888';
+  const cause = 'web calls port 8080; api has 8888';
   const at = 'service/default/api';
-  const mended: Note = { moment: 'mended', health: 'good', at, text: 'port 8888 → 8080', was };
+  const mended: Note = { moment: 'mended', health: 'good', at, text: 'port 8888 → 8080' };
 
   test.each([4, 7, 12])('a cause and its repair are said in %i rows', (height) => {
-    expect(drawn(samples.incident, height)).toContain(`✗ ${was}`);
+    expect(drawn(samples.incident, height)).toContain(`✗ ${cause}`);
     expect(drawn(shop(['web', 'api'], 'ready', [mended]), height)).toContain('port 8888 → 8080');
   });
 
-  test('a repair names its former cause, and leaves nothing red', () => {
+  test('a repair leaves nothing red', () => {
     const picture = drawn(shop(['web', 'api'], 'ready', [mended]), 8, { theme: coloured });
-    expect(picture).toContain(`was: ${was}`);
+    expect(picture).toContain('port 8888 → 8080');
     expect(picture).not.toContain('\x1b[31m');
   });
 

@@ -68,7 +68,7 @@ test('the cause follows the solution, and the repair takes its place and stays, 
   await type(run, FIX);
   await waitFor(run);
   expect(sceneAt(run)).toMatchObject({
-    notes: [{ moment: 'mended', at: 'service/default/web', was: 'no pod has the label app=wbe' }],
+    notes: [{ moment: 'mended', at: 'service/default/web' }],
   });
   expect(sceneAt(run, world, true)).toMatchObject({ kind: 'byNode', notes: [{ at: 'service/default/web' }] });
   await type(run, 'kubectl label service web team=shop');
@@ -97,7 +97,7 @@ test('a task without marks gets its repair too, and the value of a Secret is nei
   const run = await atTheTask({ ...selector, marks: undefined, goals });
   await type(run, 'kubectl create secret generic db --from-literal=url=espresso');
   await waitFor(run);
-  expect(notesOf(run)).toEqual(['mended: Secret db created']);
+  expect(notesOf(run)).toEqual(['mended: you created Secret db']);
   expect(JSON.stringify(run.keep().moments)).not.toMatch(new RegExp(`espresso|${btoa('espresso')}`));
 }, 60_000);
 
@@ -107,11 +107,11 @@ test('of two causes, each is mended by its own change, also by another one than 
   expect(notesOf(run)).toEqual(['cause: quota is full', 'cause: exits: unknown flag --policy-config-file']);
   await type(run, 'ssh cp-1 sed -i /policy-config-file/d /etc/kubernetes/manifests/kube-scheduler.yaml');
   await waitFor(run, () => run.state.goals['scheduler']?.met === true);
-  expect(notesOf(run)).toEqual(['mended: --policy-config-file removed']);
+  expect(notesOf(run)).toEqual(['mended: you removed --policy-config-file']);
   expect(JSON.stringify(sceneAt(run).notes)).toContain('before your change: quota is full');
   await type(run, `kubectl patch quota fair-share -n shop -p '{"spec":{"hard":{"pods":"12"}}}'`);
   await waitFor(run);
-  expect(notesOf(run)).toEqual(['mended: pods 5 → 12', 'mended: --policy-config-file removed']);
+  expect(notesOf(run)).toEqual(['mended: pods 5 → 12', 'mended: you removed --policy-config-file']);
   expect(JSON.stringify(sceneAt(run))).not.toContain('broken');
 }, 60_000);
 
@@ -120,7 +120,7 @@ test('what the learner has built loses its tick when it is deleted', async () =>
   const run = await atTheTask(firstPod, (await prepare(firstPod)).world);
   await type(run, 'kubectl run web --image=nginx:1.27');
   await waitFor(run, () => notesOf(run).length > 0);
-  expect(notesOf(run)).toEqual(['mended: Pod web created']);
+  expect(notesOf(run)).toEqual(['mended: you created Pod web']);
   await type(run, 'kubectl delete pod web');
   expect(notesOf(run)).toEqual([]);
 }, 60_000);

@@ -2,13 +2,12 @@
 import type { Thing } from '../../../pictures/facts/thing.ts';
 import type { Arranged, Note } from '../../../pictures/scene/cluster-scene.ts';
 import { signOfNote } from '../../../pictures/scene/signs.ts';
-import { sceneWordsIn } from '../../../pictures/scene/spoken-words.ts';
 import { cells, wrap } from '../../../words/line.ts';
 import { shortened } from '../../../words/shortened.ts';
 import { stateStyles } from './look.ts';
-import { asManyAsFit, isEmpty, type Phrase, separated, span, twoSpaces, widthOf } from './phrase.ts';
+import { asManyAsFit, isEmpty, type Phrase, span, widthOf } from './phrase.ts';
 
-type WithNotes = Pick<Arranged, 'language' | 'notes'>;
+type WithNotes = Pick<Arranged, 'notes'>;
 
 const longestName = 28;
 /** Closer to its neighbour, a note would read as a part of it. */
@@ -31,15 +30,11 @@ function nameAt({ at }: Note, things: readonly Thing[]): string {
   return things.find(({ key }) => key === at)?.name ?? '';
 }
 
-/** The words of the cause that a repair has removed. */
-function formerCause({ was }: Note, { language }: WithNotes): Phrase {
-  return was ? [span(sceneWordsIn[language].was(was), 'dim')] : [];
-}
-
-/** The notes in one row. A former cause takes only the room that is left. */
-export function notesInRow(scene: WithNotes, width: number): Phrase {
-  const phrases = scene.notes.map((note) => phraseOfNote(note));
-  return asManyAsFit([...phrases, ...scene.notes.map((note) => formerCause(note, scene))], width);
+export function notesInRow({ notes }: WithNotes, width: number): Phrase {
+  return asManyAsFit(
+    notes.map((note) => phraseOfNote(note)),
+    width,
+  );
 }
 
 export interface NoteRoom {
@@ -68,34 +63,22 @@ export function noteRows(scene: WithNotes, { columnOf, height, left = 0, things,
     }
     return false;
   };
-  const placeWrapped = ([only]: Phrase): boolean => {
-    if (!only || only.text.split(' ').some((word) => cells(word) > width)) return false;
+  const placeWrapped = ([only]: Phrase): void => {
+    if (!only || only.text.split(' ').some((word) => cells(word) > width)) return;
     const lines = wrap(only.text, width);
-    if (rows.length + lines.length > height) return false;
-    rows.push(...lines.map((text) => [{ ...only, text }]));
-    return true;
+    if (rows.length + lines.length <= height) rows.push(...lines.map((text) => [{ ...only, text }]));
   };
-  const unsaid: Phrase[] = [];
-  for (const [index, note] of scene.notes.entries()) {
+  for (const note of scene.notes) {
     const column = note.moment === 'beat' ? undefined : columnOf?.(note.at ?? '');
     const named = phraseOfNote(note, nameAt(note, things));
     const near = column === undefined || note.text === '' ? named : phraseOfNote(note);
-    const former = formerCause(note, scene);
-    // A former cause leaves the last row to the moments that follow.
-    const hasRoom = height > 1 || !scene.notes.slice(index + 1).some(isMoment);
-    if (hasRoom && !isEmpty(former) && place(separated([near, former], twoSpaces), column)) continue;
-    const isPlaced =
-      place(near, column) ||
-      place(named, undefined) ||
-      (isMoment(note) && (place(phraseOfNote(note), undefined) || placeWrapped(phraseOfNote(note))));
-    if (isPlaced && !isEmpty(former)) unsaid.push(former);
+    if (place(near, column) || place(named, undefined) || !isMoment(note)) continue;
+    if (!place(phraseOfNote(note), undefined)) placeWrapped(phraseOfNote(note));
   }
-  for (const former of unsaid) if (!place(former, undefined)) placeWrapped(former);
   return rows;
 }
 
 /** @returns the rows that a picture must leave to its causes, its repairs and the sentence of `slowly` */
 export function rowsForMoments(scene: WithNotes, width: number): number {
-  const notes = scene.notes.filter(isMoment).map((note) => ({ ...note, was: undefined }));
-  return noteRows({ ...scene, notes }, { width, height: 3, things: [] }).length;
+  return noteRows({ notes: scene.notes.filter(isMoment) }, { width, height: 3, things: [] }).length;
 }

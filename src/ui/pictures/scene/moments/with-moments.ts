@@ -45,10 +45,7 @@ export function withMoments(present: Scene, subject: Subject): Scene {
   const notes = [
     ...marks,
     ...waits,
-    ...withoutRepeats(
-      repairs.filter(({ text }) => text !== ''),
-      language,
-    ),
+    ...withoutRepeats(repairs.filter(({ text }) => text !== '')),
     ...scene.notes.filter((note) => !isReplaced(note)),
   ];
   return withOpenPlane({ ...scene, notes: notes.sort((a, b) => order.indexOf(a.moment) - order.indexOf(b.moment)) });
@@ -113,13 +110,11 @@ function noteOfRepair(placeOf: PlaceOf, { at: cause, words }: Moment, repair: Re
     health: 'good',
     at: (isStandIn ? (ofCause ?? own) : (own ?? ofCause))?.key,
     text: isClear ? text : `${repair.owner}: ${text}`,
-    was: words?.[language],
   };
 }
 
 /** One change may meet several goals. */
-function withoutRepeats(repairs: readonly Note[], language: Language): Note[] {
-  const isSame = (a: Note, b: Note) =>
-    a.at === b.at && a.text === b.text && (a.text !== sceneWordsIn[language].mended || a.was === b.was);
+function withoutRepeats(repairs: readonly Note[]): Note[] {
+  const isSame = (a: Note, b: Note) => a.at === b.at && a.text === b.text;
   return repairs.filter((note, index) => repairs.findIndex((other) => isSame(note, other)) === index);
 }

@@ -114,19 +114,19 @@ function withNotes(scene: ClusterScene, context: Context, size: Size, layout: La
   const filled = (piece: Piece) => within(piece, { ...size, height: Number.isFinite(size.height) ? size.height : 0 });
   const picture = pictureIn(size.height);
   if (notes.length === 0 || picture.width > size.width || picture.height > size.height) return filled(picture);
-  const [whole, left] = withNotesBeside(context, filled(picture), notes);
+  const [whole, left] = withNotesBeside(filled(picture), notes);
   if (left.length === 0) return whole;
   const things = thingsOf(scene);
   const nameOf = ({ at }: Note) => things.find(({ key }) => key === at)?.name;
   const below = (some: readonly Note[]) =>
     flow(
-      some.map((note) => notePiece(context, note, size.width, nameOf(note))),
+      some.map((note) => notePiece(note, size.width, nameOf(note))),
       size.width,
       [gap, 4],
     );
   const height = size.height - below(left).height - gap;
   const lower = within(picture.height <= height ? picture : pictureIn(height), { width: size.width });
   const beside = notes.filter((note) => !left.includes(note));
-  const [upper, displaced] = withNotesBeside(context, lower, beside);
+  const [upper, displaced] = withNotesBeside(lower, beside);
   return filled(stack([upper, below([...displaced, ...left])], gap));
 }

@@ -3,16 +3,15 @@
 import type { Note } from '../../../pictures/scene/cluster-scene.ts';
 import { signOfNote } from '../../../pictures/scene/signs.ts';
 import { contains, type Rectangle, type Shape, type Size } from '../../frame/drawing.ts';
-import { pageSceneWords } from '../../words/scene-words.ts';
 import type { Context } from './context.ts';
-import { enclosed, loose, nothing, type Piece, type Placed, padded, paragraph, placed, stack } from './piece.ts';
+import { enclosed, loose, type Piece, type Placed, padded, paragraph, placed } from './piece.ts';
 import { shapeAt } from './wires.ts';
 
 const gap = 8;
 const widestBeside = 210;
 
-export function notePiece({ scene }: Context, note: Note, most: number, subject = ''): Piece {
-  const { at, health, moment, text, was } = note;
+export function notePiece(note: Note, most: number, subject = ''): Piece {
+  const { at, health, moment, text } = note;
   const isSentence = moment === 'fact' || moment === 'beat';
   const said = [signOfNote(note), subject && !isSentence && !text.includes(subject) ? `${subject}:` : '', text]
     .filter(Boolean)
@@ -24,9 +23,8 @@ export function notePiece({ scene }: Context, note: Note, most: number, subject 
     { most: inner, tone: isSentence ? undefined : health },
     0.5,
   );
-  const before = was ? paragraph(pageSceneWords[scene.language].was(was), 'text', { most: inner }, 0.5) : nothing;
   const key = `note ${moment} ${at ?? text}`;
-  return enclosed(padded(stack([lines, before], 1), 10, moment === 'fact' ? 0 : 5), {
+  return enclosed(padded(lines, 10, moment === 'fact' ? 0 : 5), {
     key,
     kind: 'note',
     health,
@@ -39,12 +37,12 @@ export function notePiece({ scene }: Context, note: Note, most: number, subject 
  * @param picture  it fills the room
  * @returns the picture with these notes, and the others
  */
-export function withNotesBeside(context: Context, picture: Piece, notes: readonly Note[]): readonly [Piece, Note[]] {
+export function withNotesBeside(picture: Piece, notes: readonly Note[]): readonly [Piece, Note[]] {
   const taken: Rectangle[] = picture.shapes.filter(({ kind }) => kind !== 'box');
   const parts: Placed[] = [[picture, 0, 0]];
   const left = notes.filter((note) => {
     const thing = note.at === undefined || note.moment === 'beat' ? undefined : shapeAt(picture.shapes, note.at);
-    const piece = notePiece(context, note, widestBeside);
+    const piece = notePiece(note, widestBeside);
     const place = thing && placesAround(thing, piece).find((each) => isFree(each, picture, taken));
     if (!place) return true;
     taken.push(place);

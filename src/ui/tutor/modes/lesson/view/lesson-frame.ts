@@ -78,7 +78,7 @@ export function focusOf(run: LessonPlay, language: Language, endPage?: EndPage):
     isSecret,
     // The goals and the marks were found in the lesson's own cluster.
     goals: run.timeline.isAway || isBetOnMechanism(run) ? {} : state.goals,
-    moments: run.timeline.isAway || endPage === 'ending' ? [] : momentsAt(run, endPage),
+    moments: run.timeline.isAway || endPage === 'ending' ? [] : momentsAt(run),
     showsCauses: !isSecret && (run.isSolutionShown() || hasSeenCause(run)),
     stepText: lesson.texts[language].steps[lesson.steps[stepIndex]?.id ?? ''] ?? '',
   };
@@ -98,7 +98,7 @@ function isBetOnMechanism({ lesson, state }: LessonPlay): boolean {
 }
 
 /** The moments of the open task. The note of a repair ends with its step; only the last one comes back beside the debrief. */
-function momentsAt(run: LessonPlay, endPage: EndPage | undefined): readonly Moment[] {
+function momentsAt(run: LessonPlay): readonly Moment[] {
   const { lesson, state } = run;
   const task = tasksOf(lesson).findLast(({ openFrom }) => openFrom <= state.stepIndex);
   if (task === undefined) return [];
@@ -106,9 +106,7 @@ function momentsAt(run: LessonPlay, endPage: EndPage | undefined): readonly Mome
   if (!isLast && state.stepIndex > task.openTo) return [];
   const comesBack = state.stepIndex === lesson.steps.length - 1;
   const showsRepair = state.stepIndex <= lesson.steps.findLastIndex(hasGoals) || comesBack;
-  const moments = run.moments().filter((moment) => moment.task === task.step && (showsRepair || !moment.repair));
-  // The page tells the cause, so a note that names the change does not repeat it.
-  return moments.map((moment) => (endPage && moment.repair?.text.en ? { ...moment, words: undefined } : moment));
+  return run.moments().filter((moment) => moment.task === task.step && (showsRepair || !moment.repair));
 }
 
 /** The learner has named a suspect, and the evidence has been printed. Without such a question, finding the cause is the task. */

@@ -2,7 +2,6 @@
 import type { ReactNode } from 'react';
 import type { Note } from '../../../../pictures/scene/cluster-scene.ts';
 import { signOfNote } from '../../../../pictures/scene/signs.ts';
-import { useSceneWords } from '../../parts/host.ts';
 
 export function Notes({ notes }: { readonly notes: readonly Note[] }) {
   if (notes.length === 0) return null;
@@ -16,15 +15,9 @@ export function Notes({ notes }: { readonly notes: readonly Note[] }) {
 }
 
 function NoteView({ note }: { readonly note: Note }) {
-  const words = useSceneWords();
-  const { moment, text, health, was } = note;
+  const { moment, text, health } = note;
   const said = [signOfNote(note), text];
-  return (
-    <p className={`sc-note sc-${moment} ${health}`}>
-      {withWholeNames(said.join('\u00a0').trim())}
-      {was && <small> {withWholeNames(words.was(was))}</small>}
-    </p>
-  );
+  return <p className={`sc-note sc-${moment} ${health}`}>{withWholeNames(said.join('\u00a0').trim())}</p>;
 }
 
 /** A name or a flag breaks at a hyphen only if it is longer than a line. */
