@@ -49,6 +49,15 @@ export interface Thing extends State {
   readonly isMissing?: boolean | undefined;
   /** The most important detail of each kind comes first. */
   readonly details: readonly Detail[];
+  /** Of a workload that keeps a number of pods running. */
+  readonly tally?: Tally | undefined;
+}
+
+export interface Tally {
+  readonly wanted: number;
+  readonly ready: number;
+  /** It has a further pod that is neither Ready nor leaving. */
+  readonly hasUnready: boolean;
 }
 
 /** | kind | name | value | word |
@@ -62,7 +71,7 @@ export interface Thing extends State {
  *  | `mount` | `/data` | the claim or the setting | |
  *  | `node` | | `node-1` | |
  *  | `nodeLabel` | of a workload `nodeSelector` | `disk=ssd` | |
- *  | `probe` | `readiness` | `GET /ready` | its last result |
+ *  | `probe` | `readiness` | `/ready`, `TCP 80` | its last result |
  *  | `remark` | | | a short sentence, such as `next run in 40 s` |
  *  | `resource` | `requests`, `uses`; of a node `cpu` | `100m CPU, 64Mi`, `180Mi, limit 256Mi`; `3.2 of 4` | `reserved, 0.1 used` |
  *  | `rule` | `cafe.example/menu`, `get, list`, `app=web` | `menu`, `pods`, `80` | |
@@ -113,9 +122,9 @@ export interface Revision {
   readonly name: string;
   /** `menu:2.0` if `name` is its tag; otherwise empty. */
   readonly image: string;
-  /** `■` for the first version and `◆` for the second. It stays the same when the version is alone, and after a rollback. */
+  /** `■` for the first image and `◆` for the second, so a restart or a new setting keeps it. It stays the same when the version is alone, and after a rollback. */
   readonly sign: string;
-  /** 0…3, the same for the same sign; undefined while it is the only version with pods or recent answers. An answer in a strip keeps its hue. */
+  /** 0…3, the same for the same sign; undefined while only its sign has pods or recent answers. An answer in a strip keeps its hue. */
   readonly hue: number | undefined;
 }
 
@@ -210,7 +219,7 @@ export interface Visitor extends Thing {
   readonly count: number;
   /** Of all its requests, also those that have left the strip. Undefined without a strip. */
   readonly totals?: { readonly answered: number; readonly lost: number } | undefined;
-  /** It names every sign of the latest answers. Undefined or empty while only a workload's first version answers. */
+  /** It names every sign of the latest answers. Undefined or empty while they all have one sign. */
   readonly shares?: readonly Share[] | undefined;
 }
 

@@ -42,6 +42,7 @@ export function textOfDetail(detail: Detail, scene: Arranged): DetailText {
 
 function wholeValueOf({ isMasked, kind, value }: Detail): string {
   if (isMasked) return mask;
+  if (kind === 'probe' && value !== '') return `(${value})`;
   return kind === 'file' && value !== '' ? `"${value}"` : value;
 }
 

@@ -24,6 +24,8 @@ export interface Focus {
   readonly beganAtUs?: number;
   /** A request that the learner made before this time belongs to another step's text. */
   readonly stepBeganAtUs?: number;
+  /** The lesson shows its ending, whose picture is at rest. */
+  readonly isAtEnd?: boolean;
   readonly goals: RunState['goals'];
   /** The causes and the repairs that belong to this step. */
   readonly moments?: readonly Moment[];

@@ -76,10 +76,19 @@ test('a version keeps its name through a restart and a rollback', async () => {
   await run('kubectl create deployment web --image=nginx:1.27');
   await type('kubectl rollout restart deployment/web', 'sleep 0.3');
   expect(await names()).toEqual(['1.27', 'version 2']);
+  const restarted = await owner('deployment/web');
+  expect(restarted.tally).toEqual({ wanted: 1, ready: 1, hasUnready: true });
+  expect(restarted.owners.map(({ revision }) => [revision?.sign, revision?.hue])).toEqual([
+    ['■', undefined],
+    ['■', undefined],
+  ]);
   await run('sleep 60');
   expect(await names()).toEqual(['version 2']);
   await type('kubectl rollout undo deployment/web', 'sleep 0.3');
   expect(await names()).toEqual(['1.27', 'version 2']);
+  await run('sleep 60');
+  await type('kubectl set image deployment/web nginx=nginx:1.28', 'sleep 0.3');
+  expect((await owner('deployment/web')).owners.map(({ revision }) => revision)).toEqual([older, newer]);
 });
 
 test('StatefulSets and DaemonSets have revisions, and so have the workloads behind one Service', async () => {
@@ -127,7 +136,7 @@ test('a pod shows its containers, labels, probes and resources, and none of them
   expect(web).toMatchObject({ name: 'web', group: '', lifecycle: 'unready', health: 'warning' });
   expect(rowsOf(web, 'container')).toEqual(['web nginx:1.27', 'first busybox:1.36 init']);
   expect(rowsOf(web, 'label')).toEqual(['app web']);
-  expect(rowsOf(web, 'probe')).toEqual(['readiness GET /ready fails', 'liveness TCP 80 passes']);
+  expect(rowsOf(web, 'probe')).toEqual(['readiness /ready fails', 'liveness TCP 80 passes']);
   expect(rowsOf(web, 'resource')).toEqual(['requests 32Mi', expect.stringMatching(/^uses \d+Mi, limit 64Mi$/)]);
   expect((await secretDetails('pod/web')).map(({ kind }) => kind)).toEqual(['node']);
   expect(rowsOf(await pod('pod/bare'), 'probe')).toEqual([]);

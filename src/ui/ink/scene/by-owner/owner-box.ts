@@ -7,7 +7,7 @@ import { edgeOf, styleOfRevision } from '../parts/look.ts';
 import { span } from '../parts/phrase.ts';
 import { totalOf } from '../parts/pods.ts';
 import { partWordsIn } from '../parts/words.ts';
-import { captionOf, labelled } from './owner-label.ts';
+import { captionOf, labelled, type Standing } from './owner-label.ts';
 import type { Pen } from './pen.ts';
 import { podsBlock, type Seating } from './pods-in-box.ts';
 
@@ -33,16 +33,15 @@ export function hasParts(owner: Owner, { form, scene }: Pen): boolean {
   return !form.isBrief && isNested(owner, scene);
 }
 
-/** @param isPart  it is a ReplicaSet or a Job inside its owner */
-function podBox(owner: Owner, pen: Pen, seating: Seating, isPart = false): Block {
+function podBox(owner: Owner, pen: Pen, seating: Seating, standing: Standing = 'itself'): Block {
   const pods = allPodsOf(owner);
   const seats = podsBlock(pods, pen, seating);
   const empty = lines([[span(partWordsIn[pen.scene.language].noPods, 'dim')]]);
   const hasPods = pods.total > 0 || pods.listed.length > 0;
   // The pods show the state of their box, so its frame has only its emphasis.
-  const hue = isPart ? styleOfRevision(owner.revision) : undefined;
+  const hue = standing !== 'itself' ? styleOfRevision(owner.revision) : undefined;
   const edge = edgeOf(pods.total > 0 ? { ...owner, health: 'good' } : owner, pen.scene, hue);
-  return labelled(boxed({ edge, inside: hasPods ? seats : { ...seats, draw: empty.draw } }), owner, pen, isPart);
+  return labelled(boxed({ edge, inside: hasPods ? seats : { ...seats, draw: empty.draw } }), owner, pen, standing);
 }
 
 /** A ReplicaSet takes half of the room, so that it stays as it is when the next one comes. */
@@ -59,9 +58,10 @@ function partsOf(owner: Owner, outer: Pen, manner: Manner): Block {
       planned: Math.max(total, listed.length, part.revision ? (owner.wanted ?? 0) : 0),
       widestSeat,
     };
-    const whole = podBox(part, pen, seating, true);
+    const standing = owner.owners.length === 1 && part.tally ? 'onlyPart' : 'part';
+    const whole = podBox(part, pen, seating, standing);
     // The boxes of a rollout share the room, and count the pods that find no seat.
-    const least = podBox(part, { ...pen, form: { ...pen.form, mostSeats: 2 } }, seating, true);
+    const least = podBox(part, { ...pen, form: { ...pen.form, mostSeats: 2 } }, seating, standing);
     return { ...whole, width: least.width, widest: Math.max(widestOf(whole), part.revision ? half : 0) };
   });
   const own =

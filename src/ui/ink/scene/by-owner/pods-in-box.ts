@@ -1,11 +1,10 @@
 /** The pods of one box. A box has equal seats, whose number and size depend on no status and on nothing that a command has only read. */
+import { longestResultIn } from '../../../pictures/facts/pods/words.ts';
 import { isFault, isTrouble, type Pod, type Pods } from '../../../pictures/facts/thing.ts';
-import { podSigns } from '../../../pictures/scene/signs.ts';
 import { type Block, largest, lines } from '../parts/block.ts';
 import { detailRows, hanging } from '../parts/details.ts';
-import { stateStyles } from '../parts/look.ts';
-import { type Phrase, padded, separated, space, span, widthOf } from '../parts/phrase.ts';
-import { countsBeyond, type PodForm, podName, podTile, totalOf } from '../parts/pods.ts';
+import { isEmpty, type Phrase, padded, separated, space, span, widthOf } from '../parts/phrase.ts';
+import { countsBeyond, type PodForm, podName, podTile, podWord, totalOf } from '../parts/pods.ts';
 import type { Area, Sheet } from '../parts/sheet.ts';
 import { partWordsIn } from '../parts/words.ts';
 import type { Pen } from './pen.ts';
@@ -49,13 +48,20 @@ function nameWidthOf({ listed }: Pods, pen: Pen, seating: Seating): number {
   return largest([narrowestName, ...listed.map((pod) => widthOf(nameOf(pod, unmarked, seating)))]);
 }
 
+function withLongestResults(pod: Pod, { scene }: Pen): Pod {
+  const word = longestResultIn(scene.language);
+  const details = pod.details.map((each) => (each.kind === 'probe' && each.name !== '' ? { ...each, word } : each));
+  return { ...pod, details };
+}
+
 function inColumns(pods: Pods, seats: number, pen: Pen, seating: Seating): Block {
   const isTile = seating.manner === 'tiles';
   const detailsOf = (pod: Pod, brush = pen) => detailRows(pod, brush, widestBelow).map(hanging);
   // A selector may bring any label into view.
   const unlimited = { ...pen, level: { ...pen.level, mostOfKind: Number.POSITIVE_INFINITY } };
   const details = pods.listed.map((pod) => detailsOf(pod));
-  const widths = [...details, ...pods.listed.map((pod) => detailsOf(pod, unlimited))].flat().map(widthOf);
+  const roomiest = pods.listed.map((pod) => detailsOf(withLongestResults(pod, pen), unlimited));
+  const widths = [...details, ...roomiest].flat().map(widthOf);
   const least = largest([nameWidthOf(pods, pen, seating) + (isTile ? 4 : 0), ...widths]) + gap;
   const widest = Math.max(least, seating.widestSeat ?? (isTile ? wideTile : wideSeat));
   const headHeight = isTile ? pen.tileHeight : 1;
@@ -82,8 +88,13 @@ function inColumns(pods: Pods, seats: number, pen: Pen, seating: Seating): Block
         }
         sheet.areas.set(pod.key, seat);
         const down = headHeight + below.length;
-        const [indent, y] = down < area.height ? [isTile ? 0 : 2, seat.y + down] : [widthOf(name) + 1, seat.y];
-        pen.statuses.push({ pod, x: seat.x + indent, y, width: seat.width + 1 - indent, isCentred: isTile });
+        const from = (indent: number, y: number) => ({ x: seat.x + indent, y, width: seat.width + 1 - indent });
+        const places =
+          down < area.height
+            ? (isTile ? [0] : [2, 1, 0]).map((indent) => from(indent, seat.y + down))
+            : [from(widthOf(name) + 1, seat.y)];
+        const over = isTile ? undefined : { ...from(2, seat.y), width: seat.width - 2 };
+        pen.statuses.push({ pod, places, isCentred: isTile, name: over });
       }
       drawCount(sheet, pods, seated, seated.length < count ? seatAt(seated.length) : edgeAbove(area), pen);
     },
@@ -117,8 +128,10 @@ function inRows(pods: Pods, seats: number, pen: Pen, seating: Seating): Block {
         sheet.phrase(seat.x, seat.y, row);
         sheet.areas.set(pod.key, seat);
         const taken = Math.max(nameWidth + 1, widthOf(row)) + gap;
-        const below = index + 1 < area.height ? { x: seat.x + 2, y: seat.y + 1 } : undefined;
-        pen.statuses.push({ pod, x: seat.x + taken, y: seat.y, width: seat.width - taken, below });
+        const after = { x: seat.x + taken, y: seat.y, width: seat.width - taken };
+        const below = isFault(pod) && index + 1 < area.height ? [{ ...seat, x: seat.x + 2, y: seat.y + 1 }] : [];
+        const over = { ...seat, x: seat.x + 2, width: nameWidth - 2 };
+        pen.statuses.push({ pod, places: [after, ...below], name: over });
       }
       drawCount(sheet, pods, seated, seated.length < count ? seatAt(seated.length) : edgeAbove(area), pen);
     },
@@ -153,17 +166,15 @@ function edgeAbove({ width, x, y }: Area): Area {
   return { x: x + width - narrowestName, y: y - 1, width: narrowestName, height: 1 };
 }
 
-/** `+3 more`, and the signs of these pods if they all fit. */
+/** `+3 more`. Their state stands below it if they share one that needs a word. */
 function drawCount(sheet: Sheet, pods: Pods, seated: readonly Pod[], seat: Area, { scene }: Pen): void {
   const counts = uncountedOf(pods, seated);
   const total = totalOf(counts);
   const more = [span(partWordsIn[scene.language].more(total), 'dim')];
   if (total === 0) return;
-  const room = seat.height > 1 ? seat.width : seat.width - widthOf(more) - 1;
-  const signs = (total > room ? [] : counts).map(({ count, health, lifecycle }) =>
-    span(podSigns[lifecycle].repeat(count), stateStyles[health]),
-  );
-  lines(seat.height > 1 && signs.length > 0 ? [signs, more] : [separated([signs, more])]).draw(sheet, seat);
+  const sample = pods.listed.find((pod) => !seated.includes(pod) && pod.lifecycle === counts[0]?.lifecycle);
+  const word = sample && counts.length === 1 && seat.height > 1 ? podWord(sample) : [];
+  lines(isEmpty(word) || widthOf(word) > seat.width + 1 ? [more] : [more, word]).draw(sheet, seat);
   for (const { key } of pods.listed.filter((pod) => !seated.includes(pod) && pod.lifecycle !== 'gone')) {
     sheet.areas.set(key, seat);
     sheet.counted.add(key);

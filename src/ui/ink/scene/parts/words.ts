@@ -7,15 +7,14 @@ import { sceneWordsIn } from '../../../pictures/scene/spoken-words.ts';
 type ShortStates = Readonly<Partial<Record<Lifecycle, string>>>;
 
 const shortStates: Bilingual<ShortStates> = {
-  en: { starting: 'starting', leaving: 'ending' },
-  es: { starting: 'arranca', leaving: 'termina' },
+  en: { starting: 'starting' },
+  es: { starting: 'arranca', unready: 'no listo' },
 };
 
 const en = {
   ...sceneWordsIn.en,
-  /** For a column that is too narrow for kubectl's word. */
+  /** For a state whose own word is too long for a seat. */
   shortStates: shortStates.en,
-  wants: 'wants',
   /** In the place of the name of a pod that does not exist yet. */
   missing: 'missing',
   also: 'also:',
@@ -24,7 +23,6 @@ const en = {
 const es: typeof en = {
   ...sceneWordsIn.es,
   shortStates: shortStates.es,
-  wants: 'pide',
   missing: 'falta',
   also: 'además:',
 };

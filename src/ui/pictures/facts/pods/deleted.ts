@@ -35,12 +35,12 @@ const lastGone = memoizeLast<Pod[]>();
  * The last versions of the pods that were deleted a moment ago, unless a new pod has taken the name.
  * Where files are the subject, a pod stays as long as it names the files that it has lost.
  * In a lesson that teaches, those that the last command has deleted stay until the next command or step, so that a slow reader sees them too.
- * There are none that the lesson's set-up has deleted.
+ * There are none that the lesson's set-up has deleted, and none that were deleted before its ending.
  */
 export function justDeletedPods(subject: Subject): Pod[] {
   const { entries, focus, world } = subject;
   const { state } = world.kernel;
-  const beganAtUs = focus?.beganAtUs ?? 0;
+  const beganAtUs = Math.max(focus?.beganAtUs ?? 0, focus?.isAtEnd ? (focus.stepBeganAtUs ?? 0) : 0);
   const forFiles = hasEntry(entries, 'volumes') ? lostSeconds : 0;
   const changed = focus?.lesson.mode === 'learn' ? commandOfStep(subject)?.changed : undefined;
   return lastGone([state, state.steps, state.now, beganAtUs, forFiles, changed, changed?.size], () =>

@@ -17,7 +17,16 @@ import { keepsChanging } from '../../watched.ts';
 import { isRecent, oldestFirst } from '../ages.ts';
 import { refusedLevelOf } from '../pod-security.ts';
 import { printedRemark, remark } from '../remark.ts';
-import { isFault, type Lifecycle, noPods, type Owner, type Pod, type PodCount, type Pods } from '../thing.ts';
+import {
+  isFault,
+  type Lifecycle,
+  noPods,
+  type Owner,
+  type Pod,
+  type PodCount,
+  type Pods,
+  type Tally,
+} from '../thing.ts';
 import { justDeletedPods } from './deleted.ts';
 import { detailsOfTemplate } from './details.ts';
 import { byOrdinal, wantedNamesOf, withNamedPlaces } from './ordinals.ts';
@@ -49,6 +58,7 @@ export function ownerThingOf(subject: Subject, workload: OwnerObject): Owner {
     health: healthOf([pods], wanted),
     word: (workload.kind === 'ReplicaSet' && changeOf(pods, wanted)) || `${ready - left}/${wanted}`,
     wanted,
+    tally: tallyOf([pods], wanted, left),
     revision: revisionOfOwner(subject, workload),
     pods,
     details: [...remarks, ...detailsOfTemplate(workload.spec.template.spec)],
@@ -145,6 +155,12 @@ function countOf(boxes: readonly Pods[], ...lifecycles: Lifecycle[]): number {
   return counts.reduce((sum, { count }) => sum + count, 0);
 }
 
+/** @param uncounted  Ready pods that the workload does not count */
+function tallyOf(boxes: readonly Pods[], wanted: number, uncounted = 0): Tally {
+  const hasUnready = countOf(boxes, 'unready', 'starting', 'waiting', 'failing') > 0;
+  return { wanted, ready: countOf(boxes, 'ready') - uncounted, hasUnready };
+}
+
 /** `3 → 2` while a ReplicaSet shrinks, and `1 → 2` while it grows; otherwise empty. */
 function changeOf(pods: Pods, wanted: number): string {
   const ready = countOf([pods], 'ready');
@@ -170,9 +186,11 @@ function deploymentOf(subject: Subject, deployment: Deployment): Owner {
   const numberOf = (set: ReplicaSet) => Number(set.metadata.annotations?.[REVISION]) || 0;
   const sets = all(world, 'ReplicaSet', metadata.uid ?? '-').sort(oldestFirst);
   const newest = Math.max(...sets.map(numberOf));
-  const used = sets
-    .map((set) => ({ isNewest: numberOf(set) === newest, owner: ownerThingOf(subject, set) }))
-    .flatMap(({ isNewest, owner }) => (isNewest || owner.pods.total > 0 ? owner : []));
+  const things = sets.map((set) => ({ isNewest: numberOf(set) === newest, owner: ownerThingOf(subject, set) }));
+  const needed = things.filter(({ isNewest, owner: { pods } }) => isNewest || pods.total > countOf([pods], 'gone'));
+  // Deleted pods keep a second box in the picture, but no third one, which would take the seats of the others.
+  const traces = needed.length > 1 ? [] : things.filter((each) => !needed.includes(each) && each.owner.pods.total > 0);
+  const used = things.filter((each) => needed.includes(each) || each === traces.at(-1)).map(({ owner }) => owner);
   const [wanted, boxes] = [wantedBy(deployment), used.map(({ pods }) => pods)];
   // No ReplicaSet wants these pods yet, as while the controller manager is down.
   const lacking = Math.max(0, lackingPodsOf(subject, deployment) - countOf(boxes, 'wanted'));
@@ -184,6 +202,7 @@ function deploymentOf(subject: Subject, deployment: Deployment): Owner {
     health: healthOf([...boxes, pods], wanted),
     word: `${countOf(boxes, 'ready')}/${wanted}`,
     wanted,
+    tally: tallyOf(boxes, wanted),
     pods,
     owners: used.slice(-mostSets),
     details: [...paused, ...(used.length === 0 ? detailsOfTemplate(spec.template.spec) : [])],

@@ -55,7 +55,7 @@ export function stateOfProbe(record: ProbeRecord, language: Language): State {
 
 /** A query or a command may hold a password, so only the path or the program is named. */
 function actionOf({ exec, grpc, httpGet, tcpSocket }: Probe): string {
-  if (httpGet) return `GET ${httpGet.path?.replace(/\?.*/s, '') ?? '/'}`;
+  if (httpGet) return httpGet.path?.replace(/\?.*/s, '') ?? '/';
   if (tcpSocket) return `TCP ${tcpSocket.port}`;
   return grpc ? `gRPC ${grpc.port}` : `exec ${exec?.command?.[0]?.split(' ')[0] ?? ''}`;
 }

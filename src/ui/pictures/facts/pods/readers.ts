@@ -25,6 +25,8 @@ export interface Version {
   /** The name of its workload, if that shares a Service with others. */
   readonly rival?: string;
   readonly images: readonly string[];
+  /** Equal for the versions of one workload that run the same images. They share a sign. */
+  readonly build: string;
   /** It has pods, wants some, or had some a moment ago. */
   readonly isLive: boolean;
 }

@@ -1,4 +1,4 @@
-/** The versions of a workload's pods, each with one name, one sign and one hue. */
+/** The versions of a workload's pods, each with one name, one sign and one hue. Versions that run the same images share their sign and hue. */
 
 import { STRIP_SIGNS } from '../../../../lessons/texts/strip-block.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
@@ -127,7 +127,7 @@ function versionsOf(world: World, { kind, metadata }: WorkloadObject, lately: Re
         metadata,
         number: Number(annotations?.[REVISION]) || 1,
         place: Math.max(1, Number.parseInt(annotations?.[HISTORY] ?? annotations?.[REVISION] ?? '', 10) || 1) - 1,
-        images: textsAt(spec, 'template.spec.containers.image'),
+        ...imagesOf(uid, textsAt(spec, 'template.spec.containers.image')),
         isLive: (spec.replicas ?? 0) > 0 || lately.has(key) || all(world, 'Pod', key).length > 0,
       }));
   const used = new Set(all(world, 'Pod', uid).map((pod) => keyOfHash(uid, pod.metadata.labels?.[HASH])));
@@ -138,19 +138,26 @@ function versionsOf(world: World, { kind, metadata }: WorkloadObject, lately: Re
     metadata,
     place,
     number: revision,
-    images: textsAt(data, 'spec.template.spec.containers.image'),
+    ...imagesOf(uid, textsAt(data, 'spec.template.spec.containers.image')),
     isLive: revision === newest || used.has(keyOfHash(uid, name)),
   }));
 }
 
+function imagesOf(workloadUid: string, images: readonly string[]): Pick<Version, 'build' | 'images'> {
+  return { images, build: [workloadUid, ...images].join(' ') };
+}
+
 function revisionsOf(subject: Subject, versions: readonly Version[]): [string, Revision][] {
-  const live = versions.filter(({ isLive }) => isLive);
   const { length } = versionSigns;
+  const builds = [...new Set(versions.toSorted((a, b) => a.place - b.place).map(({ build }) => build))];
+  // The oldest versions leave the history, which must not change the signs of the others.
+  const forgotten = builds.length > 1 ? Math.min(...versions.map(({ place }) => place)) : 0;
+  const usualLookOf = (build: string) => (forgotten + builds.indexOf(build)) % length;
   // The signs repeat, so a version takes the next one if an older version still uses its own.
-  const looks = new Map<Version, number>();
-  for (const version of live) {
-    const wanted = versionSigns.map((_, step) => (version.place + step) % length);
-    looks.set(version, wanted.find((look) => ![...looks.values()].includes(look)) ?? version.place % length);
+  const looks = new Map<string, number>();
+  for (const build of builds.filter((each) => versions.some((version) => version.isLive && version.build === each))) {
+    const wanted = versionSigns.map((_, step) => (usualLookOf(build) + step) % length);
+    looks.set(build, wanted.find((look) => ![...looks.values()].includes(look)) ?? usualLookOf(build));
   }
   const imageOf = imageAmong(versions);
   const nameOf = (version: Version) => {
@@ -160,9 +167,9 @@ function revisionsOf(subject: Subject, versions: readonly Version[]): [string, R
     return rival === undefined ? name : hasOlder ? `${rival} ${name}` : rival;
   };
   return versions.map((version) => {
-    const look = looks.get(version) ?? version.place % length;
+    const look = looks.get(version.build) ?? usualLookOf(version.build);
     const image = imageOf(version);
-    const hue = version.isLive && live.length > 1 ? look : undefined;
+    const hue = looks.has(version.build) && looks.size > 1 ? look : undefined;
     return [version.key, { name: tagOf(image) || nameOf(version), image, sign: versionSigns[look] ?? '', hue }];
   });
 }
@@ -172,12 +179,12 @@ function revisionsOf(subject: Subject, versions: readonly Version[]): [string, R
  * Of two versions of one workload the older keeps the tag, so that no rollout renames it.
  */
 function imageAmong(versions: readonly Version[]): (version: Version) => string {
-  const imagesOf = ({ images }: Version) =>
+  const shortImagesOf = ({ images }: Version) =>
     images.map((image) => neutraliseLine(image.replace(/@.*/, '').replace(/.*\//, '')));
   return (version) => {
     const others = versions.filter(({ place, rival }) => place < version.place || rival !== version.rival);
-    const tags = others.map((other) => imagesOf(other).map(tagOf));
-    return imagesOf(version).find((image, index) => tags.every((taken) => taken[index] !== tagOf(image))) ?? '';
+    const tags = others.map((other) => shortImagesOf(other).map(tagOf));
+    return shortImagesOf(version).find((image, index) => tags.every((taken) => taken[index] !== tagOf(image))) ?? '';
   };
 }
 

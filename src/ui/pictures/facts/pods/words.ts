@@ -1,5 +1,5 @@
 /** The words of pods and their owners. Kubernetes' own terms (kinds, fields, statuses) are not translated. */
-import type { Bilingual } from '../../../../sim/lib/language.ts';
+import type { Bilingual, Language } from '../../../../sim/lib/language.ts';
 
 const english = {
   notReady: 'not Ready',
@@ -12,8 +12,8 @@ const english = {
   restarts: (count: number) => (count === 1 ? '1 restart' : `${count} restarts`),
   passes: 'passes',
   fails: 'fails',
-  causesRestart: 'fails: restart',
-  noResult: 'no result',
+  causesRestart: 'restarts it',
+  noResult: 'is waiting',
   uses: 'uses',
   limit: 'limit',
   noLabels: 'no labels',
@@ -31,7 +31,7 @@ const english = {
 type PodWords = typeof english;
 
 const spanish: PodWords = {
-  notReady: 'sin Ready',
+  notReady: 'no está listo',
   notRunning: 'detenido',
   stillRuns: 'aún en marcha',
   staticPod: 'static pod',
@@ -39,14 +39,14 @@ const spanish: PodWords = {
   deleted: 'borrado',
   waitsFor: (pod) => `espera a ${pod}`,
   restarts: (count) => (count === 1 ? '1 reinicio' : `${count} reinicios`),
-  passes: 'pasa',
+  passes: 'responde bien',
   fails: 'falla',
-  causesRestart: 'falla: reinicio',
-  noResult: 'sin resultado',
+  causesRestart: 'lo reinicia',
+  noResult: 'en espera',
   uses: 'usa',
   limit: 'límite',
-  noLabels: 'sin labels',
-  noProbes: 'sin probes',
+  noLabels: 'sin etiquetas',
+  noProbes: 'sin sondas',
   noRequests: 'sin requests',
   nextRun: (duration) => `se ejecuta en ${duration}`,
   leftOver: (count) => (count === 1 ? '+1 que no se repondría' : `+${count} que no se repondrían`),
@@ -58,3 +58,9 @@ const spanish: PodWords = {
 };
 
 export const podWords: Bilingual<PodWords> = { en: english, es: spanish };
+
+/** A medium keeps room for this result of a probe, so that no other one moves a pod. */
+export function longestResultIn(language: Language): string {
+  const { causesRestart, noResult, passes } = podWords[language];
+  return [causesRestart, noResult, passes].reduce((longest, each) => (each.length > longest.length ? each : longest));
+}

@@ -8,18 +8,22 @@ const namedCells = 24;
 /**
  * @param answers  those since the last change
  * @param strip    oldest first
- * @returns        in the order of the signs; none if all answers have the plain sign and colour
+ * @returns        one for each sign, in their order; none if the latest answers have one sign and no other version is left to answer
  */
 export function sharesOf(answers: readonly Visit[], strip: readonly Visit[]): Share[] {
   const revisionsOf = (visits: readonly Visit[]) => visits.flatMap(({ revision }) => revision ?? []);
-  const counted = revisionsOf(answers);
-  const revisions = [...new Set([...revisionsOf(strip.slice(-namedCells)), ...counted])].sort(
-    (a, b) => versionSigns.indexOf(a.sign) - versionSigns.indexOf(b.sign),
-  );
-  if (counted.length === 0 || revisions.every(({ hue, sign }) => hue === undefined && sign === versionSigns[0]))
-    return [];
+  const [counted, latest] = [revisionsOf(answers), revisionsOf(strip.slice(-namedCells))];
+  // Of the versions that share a sign, the one that is named after its tag stands for all.
+  const revisions = versionSigns.flatMap((sign) => {
+    const alike = [...latest, ...counted].filter((each) => each.sign === sign);
+    return alike.find(({ image }) => image !== '') ?? alike[0] ?? [];
+  });
+  const isMixed = new Set(latest.map(({ sign }) => sign)).size > 1 || counted.some(({ hue }) => hue !== undefined);
+  if (counted.length === 0 || revisions.length < 2 || !isMixed) return [];
   // Rounding the running sum makes the parts add up to 100.
-  const upTo = (end: number) =>
-    Math.round((100 * counted.filter((each) => revisions.indexOf(each) < end).length) / counted.length);
+  const upTo = (end: number) => {
+    const signs = revisions.slice(0, end).map(({ sign }) => sign);
+    return Math.round((100 * counted.filter(({ sign }) => signs.includes(sign)).length) / counted.length);
+  };
   return revisions.map((revision, index) => ({ revision, percent: upTo(index + 1) - upTo(index) }));
 }

@@ -13,6 +13,7 @@ import {
 } from '../../facts/thing.ts';
 import { unknownWordsIn } from '../secrecy/words.ts';
 import { sceneWordsIn } from '../spoken-words.ts';
+import { withTally } from '../tally.ts';
 import { type DescriptionWords, descriptionWordsIn } from './words.ts';
 
 export interface Speaker {
@@ -75,7 +76,8 @@ export function statesOf(
   things: readonly Thing[],
   title = (alike: readonly Thing[]) => titlesOf(speaker, alike),
 ): string[] {
-  const wordOf = ({ isMissing, word }: Thing) => word || (isMissing ? speaker.words.missing : '');
+  const wordOf = (thing: Thing) =>
+    withTally(thing, speaker.language).word || (thing.isMissing ? speaker.words.missing : '');
   return groupedBy(things, (thing) => `${isFault(thing)} ${wordOf(thing)}`).map((alike) =>
     marked(speaker, alike[0], [title(alike), wordOf(alike[0])].filter(Boolean).join(': ')),
   );

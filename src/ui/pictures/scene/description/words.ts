@@ -80,7 +80,7 @@ const es: DescriptionWords = {
     leaving: 'Terminating',
     ready: 'Ready',
     starting: 'arrancando',
-    unready: 'sin Ready',
+    unready: 'no está listo',
     waiting: 'Pending',
     wanted: 'sin crear',
   },

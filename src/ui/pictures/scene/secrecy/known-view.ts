@@ -104,7 +104,9 @@ const readers: NonNullable<View['readers']> = {
     return [...versionsIn(subject.world, namespace, isPastHidden ? 0 : undefined).values()].map((versions) => {
       const newest = Math.max(...versions.map(({ number }) => number));
       return versions.map((each) =>
-        isPastHidden || each.number === newest ? { ...each, images: each.images.map(() => '') } : each,
+        isPastHidden || each.number === newest
+          ? { ...each, images: each.images.map(() => ''), build: isPastHidden ? '' : each.build }
+          : each,
       );
     });
   },

@@ -2,6 +2,7 @@
 
 import { isFault, type Owner } from '../../../pictures/facts/thing.ts';
 import { allPodsOf, isNested } from '../../../pictures/scene/by-owner/members.ts';
+import { withTally } from '../../../pictures/scene/tally.ts';
 import { stateWords } from '../../frame/drawing.ts';
 import { boxPiece, marginOf, titlePiece } from '../shapes/card.ts';
 import { type Context, hueOf, outlineOf } from '../shapes/context.ts';
@@ -31,7 +32,7 @@ export function ownerPiece(context: OwnerContext, owner: Owner, room: OwnerRoom)
     context.form.owners === 'nested' && isNested(owner, context.scene)
       ? stack([innerOwners(context, owner.owners, inner), podsPiece(context, owner.key, owner.pods, inner.most)], 8)
       : stack([allPods(context, owner, inner), innerNames(context, owner, inner.most)], 0);
-  const corner = row([countPiece(context, owner), controlsPiece(context, owner)], 14);
+  const corner = row([tallyPiece(context, owner), controlsPiece(context, owner)], 14);
   const most = inner.most - corner.width - 12;
   const title = stack([titlePiece(context, owner, most, 0), ownDetails(context, owner, most)], 2, 0);
   return boxPiece(context, owner, content, {
@@ -130,7 +131,15 @@ function ownDetails(context: Context, owner: Owner, most: number): Piece {
   );
 }
 
-/** `2/3`, or `3 → 2`. */
+/** `wants 3, has 2`, in a place that is wide enough for any state. Where room is short, it is `2/3`. */
+function tallyPiece(context: Context, owner: Owner): Piece {
+  if (context.isTight || !owner.tally) return countPiece(context, owner);
+  const [present = nothing, longest = nothing] = [false, true].map((isLongest) =>
+    countPiece(context, withTally(owner, context.scene.language, isLongest)),
+  );
+  return within(present, longest);
+}
+
 function countPiece({ isTight }: Context, owner: Owner): Piece {
   const { health, revision, word } = owner;
   if (word === '' || owner.isMissing) return text(word, 'text');

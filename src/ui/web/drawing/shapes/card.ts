@@ -2,6 +2,7 @@
 
 import { isTrouble, type Thing, type Shape as ThingShape } from '../../../pictures/facts/thing.ts';
 import { showsWholeLoad } from '../../../pictures/scene/levels.ts';
+import { withTally } from '../../../pictures/scene/tally.ts';
 import { type ShapeKind, targetSize } from '../../frame/drawing.ts';
 import { type Context, outlineOf } from './context.ts';
 import { buttonsPiece, controlsPiece } from './controls.ts';
@@ -57,7 +58,7 @@ export function cardPiece(context: Context, thing: Thing, options: CardOptions =
   const kind = kinds[thing.shape] ?? 'card';
   const isSaid =
     showsWholeLoad(thing, context.level, context.scene) || (tight && !isTrouble(thing) && !thing.isMissing);
-  const state = isSaid ? nothing : statePiece(thing, most);
+  const state = isSaid ? nothing : statePiece(tight ? thing : withTally(thing, context.scene.language), most);
   const head = stack([titlePiece(context, thing, most), state], 0);
   const body = stack([head, detailsPiece(context, thing, most), content, buttonsPiece(context, thing, most)], 4);
   const margin = (tight ? 8 : 14) + (kind === 'capsule' || kind === 'document' ? 4 : 0);

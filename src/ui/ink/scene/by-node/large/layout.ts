@@ -5,6 +5,7 @@ import { faultOnWayOf, networkFaultsOf } from '../../../../pictures/scene/by-nod
 import { signOfThing } from '../../../../pictures/scene/by-node/signs.ts';
 import { type ByNodeScene, thingsOf } from '../../../../pictures/scene/cluster-scene.ts';
 import { plainLevel } from '../../../../pictures/scene/levels.ts';
+import { talliesOf } from '../../../../pictures/scene/tally.ts';
 import { glyphs } from '../../../../words/health.ts';
 import { cells } from '../../../../words/line.ts';
 import type { Point } from '../../../canvas.ts';
@@ -214,7 +215,8 @@ function drawObjects({ scene, sheet }: Sketch, area: Area): void {
     ]
       .filter(Boolean)
       .join(' ');
-    const texts = word === '' ? [title] : [`${title} · ${word}`, title];
+    const states = [...talliesOf(object, scene.language), ...(word === '' ? [] : [word])];
+    const texts = [...states.map((state) => `${title} · ${state}`), title];
     drawBlock(sheet, lookOf(object, scene), { ...area, ...column(index) }, ...texts);
   }
 }

@@ -2,6 +2,7 @@
 import { isFault, type Thing } from '../../../../pictures/facts/thing.ts';
 import { type Note, thingsOf } from '../../../../pictures/scene/cluster-scene.ts';
 import { plainLevel } from '../../../../pictures/scene/levels.ts';
+import { withTally } from '../../../../pictures/scene/tally.ts';
 import { detailRows } from '../../parts/details.ts';
 import { noteRows, rowsForMoments } from '../../parts/notes.ts';
 import {
@@ -116,10 +117,12 @@ function shelfOf(brush: NodeBrush, { hasWay }: FootRoom, width: number, height: 
   // What a passing request has brought takes only the room that is left.
   const [lasting, passing] = hasWay ? [[...ways, ...callers], []] : [[], [...callers, ...ways]];
   const rowsOf = (phrases: readonly Phrase[], left: number) => flowed([...phrases, more(left)], width, wideGap);
-  const brief = [...things.map((thing) => inRow(thing, plain, width, true)), ...lasting];
+  const brief = [...things.map((thing) => inRow(thing, plain, width, 'brief')), ...lasting];
   const forms = [
-    ...[brush, plain].map((own) =>
-      rowsOf([...things.map((thing) => inRow(thing, own, width)), ...lasting], furtherCount),
+    ...[brush, plain].flatMap((own) =>
+      (['whole', 'terse'] as const).map((form) =>
+        rowsOf([...things.map((thing) => inRow(thing, own, width, form)), ...lasting], furtherCount),
+      ),
     ),
     ...brief.map((_, left) => rowsOf(brief.slice(0, brief.length - left), furtherCount + left)),
   ];
@@ -128,10 +131,12 @@ function shelfOf(brush: NodeBrush, { hasWay }: FootRoom, width: number, height: 
   return [...rows, asManyAsFit([...own, ...passing], width)].filter((row) => !isEmpty(row));
 }
 
-/** An object, and after it as many of its details as fit. */
-function inRow(thing: Thing, brush: NodeBrush, width: number, isBrief = false): Phrase {
+/** An object, and after it as many of its details as fit. A `terse` workload says `2/3` for its tally. */
+function inRow(thing: Thing, brush: NodeBrush, width: number, form: 'brief' | 'terse' | 'whole'): Phrase {
+  const isBrief = form === 'brief';
   const named = thing.isMissing || isRound(thing) ? pillOf : headingOf;
-  const [head, details] = [named(thing, brush, { isBrief, hasKind: true }), detailRows(thing, brush)];
+  const said = form === 'whole' ? withTally(thing, brush.scene.language) : thing;
+  const [head, details] = [named(said, brush, { isBrief, hasKind: true }), detailRows(thing, brush)];
   const forms = details.map((_, left) => separated([head, ...details.slice(0, details.length - left)], twoSpaces));
-  return [...forms, head].find((form) => widthOf(form) <= width) ?? named(thing, brush, { isBrief: true });
+  return [...forms, head].find((row) => widthOf(row) <= width) ?? named(thing, brush, { isBrief: true });
 }

@@ -44,6 +44,7 @@ export function clusterOf(
         isWithheld: policy.withholdsScene && !run.isSolved() && !run.isFinished(),
         beganAtUs,
         stepBeganAtUs: step.beganAtUs,
+        isAtEnd: endPage() !== undefined,
       }),
     );
     return options.extension?.focusOf?.(own) ?? own;
