@@ -109,7 +109,7 @@ test('a talk of three lessons has one clock and survives an improvised answer an
   await speaker.sees('Connection refused', timeoutMs);
   await toNextLesson('step 1 of 6');
   speaker.press('end');
-  await speaker.sees(/^ The Deployment sets their number/, timeoutMs);
+  await speaker.sees(/^ Without pods, the Service has no endpoints/, timeoutMs);
   // The presentation waits until the last fix works.
   speaker.type(' ');
   await speaker.sees(/web\b.* 3\/3[\s\S]*deployment.apps\/web scaled/, timeoutMs);

@@ -54,14 +54,14 @@ test('the learner fixes the first lesson, and progress is saved', async () => {
   await app.sees('deployment.apps/web scaled', 15_000);
   await app.sees('✓ Solved', 30_000);
   app.press('enter');
-  app.clicks(`${digitOf(await app.sees('4/6 · '), 'programs in')}  programs in the cluster`);
+  app.clicks(`${digitOf(await app.sees('4/6 · '), 'the control')}  the control plane`);
   await app.sees('As you expected');
   app.press('enter');
   await app.sees('5/6 · ');
   app.press('enter');
   await app.sees('~$ slowly');
   app.press('enter');
-  await app.sees('You ask the API server to scale Deployment web.', 30_000);
+  await app.sees('You ask the control plane to scale Deployment web.', 30_000);
   await app.escape();
   await app.sees('Enter ▸ next step');
   app.press('enter');
@@ -70,7 +70,7 @@ test('the learner fixes the first lesson, and progress is saved', async () => {
   app.press('enter');
   await app.sees(/You declare how many pods[\s\S]*Enter ▸ next lesson/);
   app.enters('timeline');
-  await app.sees('Three pods of web are Ready.');
+  await app.sees('web has three ready pods.');
   app.type('q');
   await app.sees('Lesson complete');
   app.enters('lessons');

@@ -27,7 +27,7 @@ it.each([
   await learner.enters('kubectl get deployment web');
   await learner.sees(/web +3\/3 +3 +3/);
   await goesToStep(4);
-  await learner.clicks('programs in the cluster');
+  await learner.clicks('the control plane');
   await goesToStep(5);
   await learner.enters('next');
   await learner.sees('step 6 of 6');

@@ -32,7 +32,7 @@ it('a saved session opens again, and has the same hash chain as on Linux', async
 it('the first lesson plays to its end', async () => {
   const output = await outputOf(program('learn first-look --auto'));
   expect(output).toContain('deployment.apps/web scaled');
-  expect(output).toMatch(/✓ Three pods of web are Ready[\s\S]*step 6 of 6/);
+  expect(output).toMatch(/✓ web has three ready pods[\s\S]*step 6 of 6/);
 });
 
 it('the library serves a client', async () => {

@@ -4,7 +4,7 @@ level: 1
 minutes: 4
 concepts: [Deployment, Pod, reconciliation]
 skills: [look-around]
-teaches: { commands: [kubectl get, kubectl scale], terms: [kubectl, pod, Deployment, node, control plane] }
+teaches: { commands: [kubectl get, kubectl scale], terms: [kubectl, pod, Deployment, node, control plane, replica, Service] }
 certs: [CKAD/workload-types, CKAD/cli-monitoring, KCNA/core-concepts]
 mode: worked
 sources:
@@ -27,8 +27,8 @@ steps:
   - { id: suspect, ask: { options: [nodes, wanted, crashed], answer: wanted, evidence: ["0/0", "replicas: 0", "0 desired"] } }
   - { id: fix, goals: [running] }
   - { id: who, ask: { options: [kubectl, cluster, visit], answer: cluster, observeAt: chain } }
-  - { id: chain, picture: [nodes, service/web, deployment/web, control-plane] }
-  - { id: debrief, controls: [deployment/web] }
+  - { id: chain }
+  - { id: debrief }
 goals:
   running:
     podsReady: { namespace: default, selector: app=web, count: 3, of: deployment/web }

@@ -36,10 +36,9 @@ export function verdictOn(run: LessonPlay, stepId: string): Verdict | undefined 
   return { stepId, chosen, answer: isRight ? chosen : ask.answer, isRight, seen };
 }
 
-/** A hypothesis is confirmed once it is right and its evidence has been printed. Until then, the learner may choose again. */
-export function isConfirmed(run: LessonPlay, stepId: string): boolean {
-  const verdict = verdictOn(run, stepId);
-  return verdict?.isRight === true && verdict.seen !== '';
+/** A hypothesis gets its verdict once the evidence has been printed. Until then, the learner may choose again. */
+export function isDecided(run: LessonPlay, stepId: string): boolean {
+  return (verdictOn(run, stepId)?.seen ?? '') !== '';
 }
 
 /** @returns the verdict by the script, for an answer that has none in this cluster */

@@ -88,27 +88,27 @@ test('Enter and digits lead through a lesson, and everything on its screens is s
   const { enters, hears, said } = await listen();
   expect(said()).toContain('1. Start. Fix your first broken cluster, 4 min.');
   const first = await enters('');
-  expect(first).toMatch(/Nobody home, step 1 of 6\. Deployments and pods\.\nThis website is broken on purpose/);
+  expect(first).toMatch(/Nobody home, step 1 of 6\. Deployments and pods\.\nKubernetes runs your programs/);
   expect(first).toMatch(/Deployment web: [\s\S]*\nEnter: kubectl get deployment web\n$/);
   expect(await enters('')).toMatch(/web +0\/0.*\nEnter: next step\n$/);
   const question = await enters('');
-  expect(question).toMatch(/Why none\?\n1\. .*\n2\. .*\n3\. .*\nType 1–3 and Enter\.\n$/);
+  expect(question).toMatch(/have no pods\?\n1\. .*\n2\. .*\n3\. .*\nType 1–3 and Enter\.\n$/);
   expect(await enters('')).toBe('Type 1–3 and Enter.\n');
   const right = /(\d)\. nobody asked/.exec(question)?.[1] ?? '';
   expect(await enters(right)).toMatch(/^Right: nobody asked for pods\nNAME +READY\nweb +0\/0/);
-  expect(await enters('')).toContain('Goal, not yet: Three pods of web are Ready.\n');
+  expect(await enters('')).toContain('Goal, not yet: web has three ready pods.\n');
   expect(await enters('hint')).toMatch(/^Hint: /);
   await enters('');
   await hears(/Solved\.\nEnter: next step/);
   const wrong = /(\d)\. the first visit/.exec(await enters(''))?.[1] ?? '';
-  expect(await enters(wrong)).toContain('You expected: the first visit\nWhat happened: programs in the cluster');
-  expect(await enters('', '')).toContain('You ask the API server to scale Deployment web.');
+  expect(await enters(wrong)).toContain('You chose: the first visit\nA visit starts nothing.');
+  expect(await enters('', '')).toContain('You ask the control plane to scale Deployment web.');
   expect(await enters('')).toMatch(
     /After your change: \$ kubectl get deployment web\n.*\n +web +3\/3[\s\S]*Lesson complete\.\nType more .*\nEnter: see what you have learned/,
   );
   expect(await enters('')).toMatch(/Remember: You declare [\s\S]*\nFirst steps 1 of 21\.\n[\s\S]*Enter: next lesson: /);
   expect(await enters('more')).toMatch(/^How it works/);
-  for (const once of ['Solved.', 'Goal, met', 'Why none?', 'How it works', 'Hint:'])
+  for (const once of ['Solved.', 'Goal, met', 'have no pods?', 'How it works', 'Hint:'])
     expect([once, countOf(said(), once)]).toEqual([once, 1]);
   expectClean(said());
 });

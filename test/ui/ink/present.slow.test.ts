@@ -160,7 +160,7 @@ describe('a talk', () => {
     const tally = () => ({ followers: 7, solved: 0, guesses });
     const talk = await give('en', {}, { address: 'http://127.0.0.1:1/', isPublic: false, moveTo: () => {}, tally });
     await talk.sees('7 in the room');
-    await talk.goTo('Why none?');
+    await talk.goTo('have no pods?');
     await talk.sees(/machines are down *\n.*█ +5/);
     expect(talk.tutor.state.lesson?.question?.options.map(({ id }) => id)).not.toEqual(options);
     const right = String(1 + (talk.tutor.state.lesson?.question?.options.findIndex(({ id }) => id === 'wanted') ?? 0));
@@ -168,12 +168,12 @@ describe('a talk', () => {
     talk.press(right);
     expect(talk.screen()).toMatch(/nobody asked for pods *\n.*░ +3/);
     talk.press(' ');
-    await talk.sees(/Why none\?[\s\S]*Deployment web.*0\/0[\s\S]*✓ nobody asked for pods[\s\S]*3 of 8 were right/);
+    await talk.sees(/have no pods\?[\s\S]*Deployment web.*0\/0[\s\S]*✓ nobody asked for pods[\s\S]*3 of 8 were right/);
   });
 
   test('after improvising, the forward key brings back the cluster and the page', async () => {
     const talk = await give('en');
-    await talk.goTo('Why none?');
+    await talk.goTo('have no pods?');
     const withoutFooter = () => talk.screen().split('\n').slice(0, -1);
     const before = withoutFooter();
     talk.press('i');
@@ -188,7 +188,7 @@ describe('a talk', () => {
     await talk.goTo(() => talk.layout() === 'command');
     await talk.sees('UP-TO-DATE');
     expect(talk.screen()).toMatch(
-      /broken on purpose[\s\S]*Deployment web.*0\/0[\s\S]*Ask Kubernetes[\s\S]*\$ kubectl get deployment web/,
+      /Kubernetes runs your programs[\s\S]*Deployment web[\s\S]*broken on purpose[\s\S]*\$ kubectl get deployment web/,
     );
     talk.press('i');
     await talk.run('kubectl get pods -n kube-system');
@@ -274,6 +274,6 @@ describe('a talk', () => {
 
   test('with --auto, it types and goes on by itself', VARIATION, async () => {
     const talk = await give('en', { isAuto: true });
-    await talk.sees('Why none?');
+    await talk.sees('have no pods?');
   });
 });

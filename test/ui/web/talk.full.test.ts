@@ -31,7 +31,7 @@ inBrowser(
     await speaker.sees('2 in the room', slowMs);
     await Promise.all([first.sees(/Nobody home\s+step 1 of 6/), second.sees('With the speaker: step 1 of 6')]);
 
-    await toStep('Why none?');
+    await toStep('have no pods?');
     // The speaker's output of the first step stays in their shell.
     expect(await first.sees(/Nobody home\s+step 2 of 6/)).toContain('0/0');
     await first.page.getByRole('button', { name: 'nobody asked' }).click();
@@ -40,7 +40,7 @@ inBrowser(
 
     await toStep('1 of 2 was right');
     await first.sees('Your vote was right');
-    await second.sees(/Why none[\s\S]*✓\s+nobody asked for pods\s+1[\s\S]*Your vote was wrong/);
+    await second.sees(/have no pods[\s\S]*✓\s+nobody asked for pods\s+1[\s\S]*Your vote was wrong/);
 
     await second.taps('My cluster');
     await second.sees('Your vote was wrong. The answer: nobody asked for pods');

@@ -58,8 +58,14 @@ function drawingOf(scene: Scene, room: PaneSize, model: TerminalModel): readonly
   const turn = lesson?.stepIndex ?? state.textTurn;
   const held = lastHeld([cluster, turn, isOwn, scene.kind, width, height, state.language], () => ({ form: 0 }));
   return lastDrawing([scene, controls, traffic, theme, held], () =>
-    drawScene(scene, { width, height, theme, controls, traffic, held }),
+    drawScene(withoutHopSentence(scene), { width, height, theme, controls, traffic, held }),
   );
+}
+
+/** The sentence of a story's hop stands above the prompt, so its note only lights the thing that acts. */
+function withoutHopSentence(scene: Scene): Scene {
+  if (scene.kind !== 'byNode') return scene;
+  return { ...scene, notes: scene.notes.map((note) => (note.moment === 'beat' ? { ...note, text: '' } : note)) };
 }
 
 /** A trial's caption stands above its scene, and the requests of its program below. A close-up uses the room of the requests itself. */

@@ -31,7 +31,7 @@ export function* findReplay(
   const films = filmableIn(subject, typed).map((change) => ({ change, search: filmOf(subject, change) }));
   const stories = changesOf(subject, typed).map((change) => ({
     change,
-    search: storyOf(subject.world, change, isSecret),
+    search: storyOf(subject, change, isSecret),
   }));
   // The sort is stable, so a command's film comes before its story.
   for (const { search } of [...films, ...stories].sort((a, b) => b.change.endUs - a.change.endUs)) {

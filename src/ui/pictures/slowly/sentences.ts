@@ -9,7 +9,7 @@ import { shortPodName } from '../../words/pod-name.ts';
 import type { Change } from '../mechanism/change.ts';
 import { type Hop, isUnschedulable } from './hops.ts';
 import type { Story } from './story.ts';
-import { type SlowlyWords, slowlyWords } from './words.ts';
+import { outlineWords, type SlowlyWords, slowlyWords } from './words.ts';
 
 const mostNames = 3;
 const longestQuote = 110;
@@ -26,7 +26,7 @@ type Detail = 'counts' | 'kinds' | 'names';
 export function captionAt(story: Story, index: number, language: Language): string {
   const { hops } = story;
   const numbered = (sentence: string) => `${index + 1}/${hops.length} ${sentence}`;
-  const fitting = (['names', 'counts', 'kinds'] as const)
+  const fitting = ([undefined, 'counts', 'kinds'] as const)
     .map((detail) => numbered(sentenceAt(story, index, language, detail)))
     .find((caption) => cells(caption) <= longestCaption);
   const hop = hops[index];
@@ -36,14 +36,14 @@ export function captionAt(story: Story, index: number, language: Language): stri
 
 /** @returns plain text */
 export function sentenceAt(
-  { hops, change }: Story,
+  { hops, change, isOutline }: Story,
   index: number,
   language: Language,
-  level: Detail = 'names',
+  level: Detail = isOutline ? 'counts' : 'names',
 ): string {
   const [before, hop] = [hops[index - 1], hops[index]];
   if (!hop) return '';
-  const words = slowlyWords[language];
+  const words = (isOutline ? outlineWords : slowlyWords)[language];
   const sentence = hop.kind === 'direct' ? directSentence(change, language) : factSentence(hop, words, level);
   const waitUs = before && hop.kind !== 'again' ? (hop.facts[0]?.atUs ?? 0) - before.atUs : 0;
   if (waitUs < noticeableUs || level === 'kinds') return neutralise(sentence);
@@ -117,6 +117,7 @@ function factSentence({ kind, facts }: Hop, words: SlowlyWords, level: Detail): 
     case 'ran':
       return words.ran(who, detail);
     case 'bound':
+      if (first.kind === 'created') return words.placed(what, unique(facts.map(shortName)).length);
       if (first.isProgram) return words.binds(who, what, level === 'kinds' ? words.aNode : details);
       return words.bound(
         level === 'names' ? choicesOf(facts, words) : words.choice(level === 'counts' ? details : words.aNode, what),

@@ -5,7 +5,9 @@ import { createTraceReader } from '../../../sim/cluster/observe/trace.ts';
 import { followInPieces, type InputLog, type World } from '../../../sim/cluster/world.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import type { Change } from '../mechanism/change.ts';
+import type { Subject } from '../subject/subject.ts';
 import { createHops, type Hop } from './hops.ts';
+import { getsOutline, outlineOf } from './outline.ts';
 import { commandsOfPrograms, requestsOfPrograms } from './program-facts.ts';
 
 export interface Story {
@@ -14,6 +16,8 @@ export interface Story {
   readonly hops: readonly Hop[];
   /** Some consequences are left out, because they might give the cause of a task away. */
   readonly isPartial: boolean;
+  /** It names no component (`outline.ts`). */
+  readonly isOutline: boolean;
   /** The world just before the change, and the inputs with which it goes on. */
   readonly start: World;
   readonly inputs: InputLog;
@@ -31,14 +35,21 @@ const withoutProgramsUs = 20 * SECOND;
 const mostSteps = 150_000;
 
 /** @returns undefined if the command has changed nothing */
-export function* storyOf(world: World, change: Change, isSecret: boolean): Generator<number, Story | undefined, void> {
+export function* storyOf(
+  { focus, world }: Subject,
+  change: Change,
+  isSecret: boolean,
+): Generator<number, Story | undefined, void> {
   const inputs = { inputs: [...world.inputs], forgotten: world.forgotten };
   const nowUs = world.now;
   const hasPrograms = inputs.inputs.some(({ command }) => command?.program !== undefined);
   const latestUs = hasPrograms ? nowUs + withoutProgramsUs : Number.POSITIVE_INFINITY;
   const start = yield* world.forkInPieces(Math.max(0, change.atUs - 1));
-  const hops = yield* hopsAfter(change, start.fork(), inputs, { isSecret, latestUs });
-  return hops.length > 0 ? { kind: 'story', change, hops, isPartial: isSecret, start, inputs, nowUs } : undefined;
+  const all = yield* hopsAfter(change, start.fork(), inputs, { isSecret, latestUs });
+  if (all.length === 0) return undefined;
+  const isOutline = getsOutline(focus);
+  const hops = isOutline ? outlineOf(all) : all;
+  return { kind: 'story', change, hops, isPartial: isSecret, isOutline, start, inputs, nowUs };
 }
 
 function* hopsAfter(

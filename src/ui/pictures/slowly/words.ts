@@ -47,6 +47,8 @@ const english = {
   phase: (who: string, what: string, phase: string) => `${who} marks ${what} as ${phase}.`,
   choice: (node: string, pod: string) => `${node} for ${pod}`,
   bound: (choices: string) => `The scheduler chooses ${choices}.`,
+  placed: (what: string, count: number) =>
+    `The control plane creates ${what}, and picks a node for ${plural(count, 'it', 'each')}.`,
   binds: (who: string, what: string, nodes: string) => `${who} binds ${what} to ${nodes}.`,
   ran: (who: string, command: string) => `${who} runs ${command}.`,
   pulling: (who: string, images: string, actors: number) =>
@@ -118,6 +120,8 @@ const spanishVerbs: Readonly<Record<Verb, string>> = {
 const spanishNoun = (kind: string, count: number) =>
   `${kind === 'node' ? 'nodo' : kind}${count > 1 && !kind.endsWith('s') ? 's' : ''}`;
 
+const toThe = (what: string) => `a ${what}`.replace(/^a el /, 'al ');
+
 const spanish: SlowlyWords = {
   nothing: 'Todavía no hay nada que mostrar: cambia algo primero, por ejemplo con `kubectl scale` o `kubectl run`.',
   title: 'Despacio:',
@@ -158,14 +162,15 @@ const spanish: SlowlyWords = {
   phase: (who, what, phase) => `${who} marca ${what} como ${phase}.`,
   choice: (node, pod) => `${node} para ${pod}`,
   bound: (choices) => `El scheduler elige ${choices}.`,
+  placed: (what, count) => `El control plane crea ${what} y ${plural(count, 'le', 'les')} asigna un nodo.`,
   binds: (who, what, nodes) => `${who} asigna ${what} a ${nodes}.`,
   ran: (who, command) => `${who} ejecuta ${command}.`,
   pulling: (who, images, actors) => `${who} ${plural(actors, 'tiene', 'tienen')} que descargar primero ${images}.`,
   started: (who, what, actors) => `${who} ${plural(actors, 'arranca', 'arrancan')} ${what}.`,
   stopping: (who, what, actors) => `${who} ${plural(actors, 'detiene', 'detienen')} ${what}.`,
   ended: (what, how) => `Termina un contenedor en ${what}: ${how}.`,
-  ready: (who, what, actors) => `${who} ${plural(actors, 'declara', 'declaran')} Ready ${what}.`,
-  unready: (who, what, actors) => `${who} ${plural(actors, 'marca', 'marcan')} ${what} como no Ready.`,
+  ready: (who, what, actors) => `${who} ${plural(actors, 'marca', 'marcan')} ${what} como Ready.`,
+  unready: (who, what, actors) => `${who} ${plural(actors, 'deja', 'dejan')} de marcar ${what} como Ready.`,
   nodeLost: (nodes) => `El controller manager no sabe nada de ${nodes}: NotReady.`,
   joined: (what, services) => `El controlador de EndpointSlice añade ${what} al Service ${services}.`,
   left: (what, services) => `El controlador de EndpointSlice saca ${what} del Service ${services}.`,
@@ -214,3 +219,37 @@ const spanish: SlowlyWords = {
 export type SlowlyWords = typeof english;
 
 export const slowlyWords: Bilingual<SlowlyWords> = { en: english, es: spanish };
+
+/** In an outline, the control plane and the nodes act in the place of their components. */
+export const outlineWords: Bilingual<SlowlyWords> = {
+  en: {
+    ...english,
+    controller: () => 'The control plane',
+    manager: 'The control plane',
+    scheduler: 'The control plane',
+    server: 'The control plane',
+    kubelets: (_, count) => `The ${plural(count, 'node')}`,
+    asked: (verb, what) => `You ask the control plane to ${verb} ${what}.`,
+    refused: (why) => `The control plane refuses: “${why}”.`,
+    bound: (choices) => `The control plane picks ${choices}.`,
+    unschedulable: (what, why) => `The control plane finds no node for ${what}: “${why}”.`,
+    nodeLost: (nodes) => `The control plane has heard nothing from ${nodes}: NotReady.`,
+    joined: (what, services) => `The Service ${services} now sends requests to ${what}.`,
+    left: (what, services) => `The Service ${services} stops sending requests to ${what}.`,
+  },
+  es: {
+    ...spanish,
+    controller: () => 'El control plane',
+    manager: 'El control plane',
+    scheduler: 'El control plane',
+    server: 'El control plane',
+    kubelets: (_, count) => plural(count, 'El nodo', 'Los nodos'),
+    asked: (verb, what) => `Pides al control plane que ${spanishVerbs[verb]} ${what}.`,
+    refused: (why) => `El control plane se niega: «${why}».`,
+    bound: (choices) => `El control plane elige ${choices}.`,
+    unschedulable: (what, why) => `El control plane no encuentra nodo para ${what}: «${why}».`,
+    nodeLost: (nodes) => `El control plane no sabe nada de ${nodes}: NotReady.`,
+    joined: (what, services) => `El Service ${services} ya envía peticiones ${toThe(what)}.`,
+    left: (what, services) => `El Service ${services} deja de enviar peticiones ${toThe(what)}.`,
+  },
+};

@@ -9,7 +9,10 @@ import type { ProgramView } from '../../cluster/parts-view.ts';
 
 /** A lesson at one of its steps, as far as its pictures depend on it. */
 export interface Focus {
-  readonly lesson: Pick<Lesson, 'demo' | 'namespace' | 'goals' | 'mode' | 'picture' | 'requests' | 'track'>;
+  readonly lesson: Pick<
+    Lesson,
+    'demo' | 'id' | 'isFromPack' | 'namespace' | 'goals' | 'mode' | 'picture' | 'requests' | 'track'
+  >;
   /** The lesson's own picture, which that of a step replaces. */
   readonly firstPicture?: readonly string[];
   /** The entries of the earlier steps' pictures. */

@@ -84,7 +84,7 @@ test.each(
   60_000,
 );
 
-test('the cause is not marked while the learner may choose again, nor before its evidence', async () => {
+test('the cause is not marked before the learner has answered, nor before its evidence', async () => {
   for (const [id, isPrintedFirst] of [
     ['new-nodes-empty', true],
     ['fits-nowhere', false],
@@ -93,10 +93,10 @@ test('the cause is not marked while the learner may choose again, nor before its
     const question = () => run.lesson.steps[run.state.stepIndex]?.ask;
     for (; !question()?.evidence.length; run.next()) await typeStep();
     await typeStep();
-    run.answer(question()!.options.find((option) => option !== question()!.answer)!);
     expect(map()).not.toContain('Cause');
-    run.next();
+    run.answer(question()!.options.find((option) => option !== question()!.answer)!);
     expect(map().includes('Cause')).toBe(isPrintedFirst);
+    run.next();
     await typeStep();
     expect(map()).toContain('Cause');
   }

@@ -45,14 +45,12 @@ describe('a hypothesis', () => {
     expect(viewOf(run, 1, 'en').question?.isOpen).toBe(false);
   });
 
-  test('that contradicts the evidence can be changed', async () => {
+  test('that contradicts the evidence gets the right answer at once', async () => {
     const run = atTheQuestion();
     await type(run, 'kubectl get deployment web');
     run.answer('nodes');
-    expect(reads(run)).toMatch(/Does your answer fit the output\?.*\nNAME +READY\nweb +0\/0$/);
-    expect(reads(run)).not.toContain('✓');
-    run.answer('wanted');
-    expect(reads(run)).toContain('✓');
+    expect(reads(run)).toMatch(/^✗ You chose “the machines are down”\. .*\nThe right answer: nobody asked for pods$/);
+    expect(viewOf(run, 1, 'en').question).toMatchObject({ answer: 'wanted', isOpen: false });
   });
 
   test('can be skipped', () => {

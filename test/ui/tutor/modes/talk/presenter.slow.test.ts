@@ -215,7 +215,7 @@ describe('the talk', () => {
       await talk.step('p', '5');
       await talk.stepTo(() => talk.output()?.includes('web scaled') === true);
       talk.press(' ');
-      await talk.sees(/visitor .*■[\s\S]*node-1[\s\S]*API server[\s\S]*1\/9 +You ask the API server/);
+      await talk.sees(/visitor .*■[\s\S]*node-1[\s\S]*control plane[\s\S]*1\/4 +You ask the control plane/);
     },
   );
 

@@ -71,7 +71,7 @@ function verdictNote(verdict: VerdictView, language: Language): LessonNote {
   const asked = question === undefined ? '' : `${question}  \n`;
   if (unmarked) return { key, tone: 'info', markdown: `${asked}${learning.unmarked[unmarked](answer)}` };
   const words = learning.verdict[isPrediction ? 'prediction' : 'hypothesis'];
-  const correction = reply === undefined ? words.wrong(chosen, answer) : learning.reply(chosen, reply);
+  const correction = reply === undefined ? words.wrong(chosen, answer) : words.replied(chosen, reply, answer);
   const marked = isRight ? `✓ ${words.right(chosen)}` : `✗ ${correction}`;
   const markdown = `${asked}${marked}`;
   const hasEvidence = seen !== '' && reply === undefined;
@@ -103,7 +103,5 @@ function replyNotes(
     return [verdictNote({ ...verdict, isRight: chosen === answer, reply, seen: seen ?? '' }, language)];
   }
   if (seen === undefined) return [];
-  const doubt = `${reply ? `${reply} ` : ''}${learning.doubt}`;
-  const said = seen === '' ? { markdown: learning.noWitness } : withEvidence(doubt, seen, language);
-  return [{ key: `doubt ${textOf(chosen)} ${seen}`, tone: 'remark', ...said, isTakenBack: true }];
+  return [{ key: `doubt ${textOf(chosen)}`, tone: 'remark', markdown: learning.noWitness, isTakenBack: true }];
 }

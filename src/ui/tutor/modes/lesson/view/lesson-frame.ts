@@ -1,14 +1,13 @@
 /** Adds to a step the lesson's subject, the focus of its scene, and the text that is left to read at the end. */
 
 import { controlsOfStep } from '../../../../../lessons/format/lesson/controls.ts';
-import { PART_ONE } from '../../../../../lessons/format/lesson/course.ts';
 import type { Lesson } from '../../../../../lessons/format/lesson/lesson.ts';
 import { laterPartsAt, pictureAt, showsMechanism } from '../../../../../lessons/format/lesson/pictures.ts';
 import { assignmentAt, hasGoals, lastTask, taskFor, tasksOf } from '../../../../../lessons/format/lesson/tasks.ts';
 import type { LessonPlay } from '../../../../../lessons/run/lesson-play.ts';
 import type { Moment } from '../../../../../lessons/run/moments/moment.ts';
 import { remarksOf } from '../../../../../lessons/run/step-remarks.ts';
-import { isHypothesis, verdictOn } from '../../../../../lessons/run/verdicts.ts';
+import { isDecided, isHypothesis } from '../../../../../lessons/run/verdicts.ts';
 import type { Language } from '../../../../../sim/lib/language.ts';
 import type { Focus } from '../../../../pictures/subject/focus.ts';
 import { learningWords } from '../words/learning-words.ts';
@@ -69,7 +68,7 @@ export function focusOf(run: LessonPlay, language: Language, endPage?: EndPage):
   const { goals } = assignmentAt(lesson, Math.min(stepIndex, lastTask(lesson).openTo));
   const { isSecret } = taskOf(run, state.farthest);
   return {
-    lesson: { ...lesson, goals, picture: (endPage && allThatWasBuilt(lesson)) ?? pictureAt(lesson, stepIndex) },
+    lesson: { ...lesson, goals, picture: pictureAt(lesson, stepIndex) },
     firstPicture: lesson.picture,
     earlierEntries: lesson.steps.slice(0, stepIndex).flatMap((_, index) => pictureAt(lesson, index)),
     laterParts: laterPartsAt(lesson, stepIndex),
@@ -82,12 +81,6 @@ export function focusOf(run: LessonPlay, language: Language, endPage?: EndPage):
     showsCauses: !isSecret && (run.isSolutionShown() || hasSeenCause(run)),
     stepText: lesson.texts[language].steps[lesson.steps[stepIndex]?.id ?? ''] ?? '',
   };
-}
-
-/** @returns the entries of all its pictures for the last lesson of a chapter in which the learner builds; otherwise undefined */
-function allThatWasBuilt(lesson: Lesson): readonly string[] | undefined {
-  if (!PART_ONE.some(({ lessons }) => lessons.at(-1) === lesson.id)) return undefined;
-  return [...new Set([lesson, ...lesson.steps].flatMap(({ picture = [] }) => picture))];
 }
 
 /** The goals send their requests all the time, so `map` would show the outcome that the learner is asked to predict. */
@@ -115,5 +108,5 @@ export function hasSeenCause(run: LessonPlay): boolean {
   const { leadIn, step, openTo } = taskFor(lesson, state.stepIndex);
   return lesson.steps
     .slice(leadIn[0] ?? step, openTo + 1)
-    .some(({ ask, id }) => ask !== undefined && isHypothesis(ask) && (verdictOn(run, id)?.seen ?? '') !== '');
+    .some(({ ask, id }) => ask !== undefined && isHypothesis(ask) && isDecided(run, id));
 }

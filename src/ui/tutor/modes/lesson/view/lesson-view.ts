@@ -18,7 +18,7 @@ import { orderRemarks } from '../../../../../lessons/run/step-remarks.ts';
 import {
   hasExperiment,
   hasShown,
-  isConfirmed,
+  isDecided,
   isHypothesis,
   observedAt,
   type Verdict,
@@ -154,7 +154,7 @@ export function taskOf(run: LessonPlay, farthest: number): TaskView {
   const isOpen = goalsUpTo(lesson, until).some((id) => !state.solved.includes(id));
   const isUndecided = lesson.steps
     .slice(farthest, until + 1)
-    .some(({ id, ask }) => ask !== undefined && isHypothesis(ask) && !isConfirmed(run, id));
+    .some(({ id, ask }) => ask !== undefined && isHypothesis(ask) && !isDecided(run, id));
   return { isOpen, isSecret: isOpen && (isUndecided || isSymptomAlone(lesson, farthest)) && !run.isSolutionShown() };
 }
 
@@ -164,10 +164,10 @@ function questionOf(run: LessonPlay, stepId: string, farthest: number, language:
   const ask = lesson.steps[index]?.ask;
   if (!ask) return undefined;
   const verdict = verdictOn(run, stepId);
-  // A correct hypothesis is confirmed once its evidence was printed; a prediction once its result can be seen.
+  // A hypothesis gets its verdict once its evidence was printed; a prediction once its result can be seen.
   const at = observedAt(lesson, index);
   const isShown = isHypothesis(ask)
-    ? isConfirmed(run, stepId)
+    ? isDecided(run, stepId)
     : at <= index || farthest > at || (farthest === at && hasShown(run, index));
   const isRevealed = verdict !== undefined && (isShown || run.isSolved());
   const seen = isHypothesis(ask) ? (verdict?.seen ?? run.seen(ask) ?? '') : undefined;

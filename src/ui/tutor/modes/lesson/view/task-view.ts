@@ -22,7 +22,7 @@ export interface QuestionView {
   readonly answer: string | undefined;
   /** Why the chosen option is wrong, if the lesson says so. */
   readonly reply?: string | undefined;
-  /** The question can be answered now: for the first time, or again while a hypothesis is not confirmed. */
+  /** The question can be answered now: for the first time, or again while no output has decided a hypothesis. */
   readonly isOpen: boolean;
   /** For a hypothesis, the output line that supports the answer, empty if there is none yet. Undefined for a prediction. */
   readonly seen: string | undefined;

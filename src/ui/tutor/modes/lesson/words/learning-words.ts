@@ -9,16 +9,18 @@ const english = {
   suspect: 'What do you suspect?',
   expect: 'What do you expect?',
   inOutput: 'In the output:',
-  doubt: 'Does your answer fit the output? If not, choose again.',
   noWitness: 'Could be, but no output shows it yet. Look with a command, or go on.',
   verdict: {
     prediction: {
       right: (chosen: string) => `As you expected: ${chosen}`,
       wrong: (chosen: string, answer: string) => `You expected: ${chosen}  \nWhat happened: ${answer}`,
+      replied: (chosen: string, reply: string, _answer: string) => `You chose: ${chosen}  \n${reply}`,
     },
     hypothesis: {
       right: (chosen: string) => `Right: ${chosen}`,
       wrong: (chosen: string, answer: string) => `You chose: ${chosen}  \nThe right answer: ${answer}`,
+      replied: (chosen: string, reply: string, answer: string) =>
+        `You chose “${chosen}”. ${reply}  \nThe right answer: ${answer}`,
     },
   },
   unmarked: {
@@ -38,7 +40,6 @@ const english = {
     copies: (files: string) => `Your version is in ${files}.`,
   },
   clockHeld: 'The clock stands while you read, so that you miss nothing. It runs during your commands.',
-  reply: (chosen: string, reply: string) => `You chose: ${chosen}  \n${reply}`,
   remark: 'One more thing',
   solution: 'One solution',
   /** A cause is followed by the way back. */
@@ -120,16 +121,17 @@ const spanish: LearningWords = {
   suspect: '¿De qué sospechas?',
   expect: '¿Qué esperas que pase?',
   inOutput: 'En la salida:',
-  doubt: 'Elige otra respuesta si la tuya no encaja con la salida.',
   noWitness: 'Puede ser, pero ninguna salida lo muestra aún. Mira con un comando, o sigue.',
   verdict: {
     prediction: {
       right: (chosen) => `Como esperabas: ${chosen}`,
       wrong: (chosen, answer) => `Esperabas: ${chosen}  \nLo que pasó: ${answer}`,
+      replied: (chosen, reply) => `Elegiste: ${chosen}  \n${reply}`,
     },
     hypothesis: {
       right: (chosen) => `Correcto: ${chosen}`,
       wrong: (chosen, answer) => `Elegiste: ${chosen}  \nLa respuesta correcta: ${answer}`,
+      replied: (chosen, reply, answer) => `Elegiste «${chosen}». ${reply}  \nLa respuesta correcta: ${answer}`,
     },
   },
   unmarked: {
@@ -149,7 +151,6 @@ const spanish: LearningWords = {
     copies: (files) => `Tu versión queda en ${files}.`,
   },
   clockHeld: 'El reloj se detiene mientras lees, para que no te pierdas nada. Avanza durante tus comandos.',
-  reply: (chosen, reply) => `Elegiste: ${chosen}  \n${reply}`,
   remark: 'Una cosa más',
   solution: 'Una solución',
   setback: {

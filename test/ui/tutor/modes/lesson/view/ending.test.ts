@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { endPagesOf } from '../../../../../../src/ui/tutor/modes/lesson/view/ending.ts';
-import { focusOf } from '../../../../../../src/ui/tutor/modes/lesson/view/lesson-frame.ts';
-import { runAt, tinyLesson } from '../../../../../lessons/tiny-lesson.ts';
+import { tinyLesson } from '../../../../../lessons/tiny-lesson.ts';
 import { tinyTutor } from '../open/tiny-provider.ts';
 
 const SUCCESS = 'Keep **this**.\n\n```sh\n$ ls done\n```';
@@ -80,11 +79,4 @@ test.each<[string, object, object, boolean, string[]]>([
   ['a talk', {}, {}, true, []],
 ])('%s ends with its own pages', (_name, more, words, isScripted, pages) => {
   expect(endPagesOf(lessonOf('One.', more, words), { isScripted })).toEqual(pages);
-});
-
-test('the ending of the finale draws all that its steps have drawn', () => {
-  const steps = [{ id: 'build' }, { id: 'end', picture: ['service/a'] }];
-  const pictureOf = (id: string) =>
-    focusOf(runAt(tinyLesson(steps, { id, picture: ['secret/a'] }), { stepIndex: 1 }), 'en', 'ending').lesson.picture;
-  expect([pictureOf('grand-opening'), pictureOf('first-pod')]).toEqual([['secret/a', 'service/a'], ['service/a']]);
 });

@@ -1,0 +1,37 @@
+/** The outline of a story is for a learner of the first steps, who knows the control plane, nodes, pods and Services, but no component. */
+import { isFirstStep } from '../../../lessons/format/lesson/course.ts';
+import type { Focus } from '../subject/focus.ts';
+import type { Hop } from './hops.ts';
+
+const BETWEEN_COMPONENTS: readonly Hop['kind'][] = [
+  'stored',
+  'scaled',
+  'phase',
+  'pulling',
+  'ready',
+  'rules',
+  'removed',
+];
+
+export function getsOutline(focus: Focus | undefined): boolean {
+  return focus !== undefined && isFirstStep(focus.lesson);
+}
+
+/** A hop that is left out only moves the moment of the hop before it. New pods get their nodes in the hop that creates them. */
+export function outlineOf(hops: readonly Hop[]): Hop[] {
+  const outline: Hop[] = [];
+  for (const hop of hops) {
+    const last = outline.at(-1);
+    if (last && BETWEEN_COMPONENTS.includes(hop.kind)) outline.splice(-1, 1, { ...last, atUs: hop.atUs });
+    else if (last && bindsAllOf(hop, last)) outline.splice(-1, 1, { ...hop, facts: [...last.facts, ...hop.facts] });
+    else outline.push(hop);
+  }
+  return outline;
+}
+
+function bindsAllOf(hop: Hop, before: Hop): boolean {
+  const isBound = (name: string) => hop.facts.some(({ subject }) => subject.name === name);
+  return (
+    hop.kind === 'bound' && before.kind === 'created' && before.facts.every(({ subject }) => isBound(subject.name))
+  );
+}
