@@ -33,7 +33,7 @@ text:
 goals:
   running:
     en: Two pods of `<app>` are Ready, and the cluster's rules are as before.
-    es: Dos pods de `<app>` están Ready, y las reglas del clúster siguen como antes.
+    es: Dos pods de `<app>` listos, sin cambiar las reglas del clúster.
     check:
       podsReady: { selector: app=<app>, count: 2, of: deployment/<app> }
       and:

@@ -17,7 +17,7 @@ text:
 goals:
   both:
     en: "`<app>` has your image, and your colleague's change."
-    es: "`<app>` tiene tu imagen y el cambio de tu colega."
+    es: Que `<app>` tenga tu imagen y el cambio de tu colega.
     check:
       succeeds: |
         now=$(kubectl get deployment <app> -o jsonpath='{..image} {.spec.replicas}')

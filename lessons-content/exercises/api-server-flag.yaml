@@ -12,7 +12,7 @@ text:
 goals:
   ranged:
     en: The API server runs with the range `<low>-32767`.
-    es: El API server corre con el rango `<low>-32767`.
+    es: Que el API server corra con el rango `<low>-32767`.
     check:
       like: { target: pod/kube-system/kube-apiserver-cp-1, ready: true, has: { spec: { containers: [{ command: [{ $has: <low>-32767 }] }] } } }
       and: [{ apiWritable: true }]

@@ -13,7 +13,7 @@ text:
 goals:
   writable:
     en: The API server serves you and the kubelets, and still refuses users without rights.
-    es: El API server te atiende a ti y a los kubelets, y sigue rechazando a quien no tiene permisos.
+    es: Que el API server te atienda a ti y a los kubelets, y siga rechazando a quien no tiene permisos.
     check:
       apiWritable: true
       and:

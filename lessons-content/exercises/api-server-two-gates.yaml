@@ -16,7 +16,7 @@ text:
 goals:
   created:
     en: "`<app>` exists, and `<user>` may create Deployments, but not delete them."
-    es: "`<app>` existe, y `<user>` puede crear Deployments, pero no borrarlos."
+    es: Que exista `<app>` y `<user>` pueda crear Deployments, no borrarlos.
     check:
       succeeds: |
         kubectl auth can-i create deployments --as=<user> > /dev/null || found '<user> may not create Deployments.' '<user> no puede crear Deployments.'

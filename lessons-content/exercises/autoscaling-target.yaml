@@ -16,13 +16,13 @@ text:
 goals:
   range:
     en: The HPA keeps between <least> and <most> replicas.
-    es: El HPA mantiene entre <least> y <most> réplicas.
+    es: Un HPA que mantenga entre <least> y <most> réplicas.
     check:
       like: { target: hpa/<app>, has: { spec: { scaleTargetRef: { kind: Deployment, name: <app> }, minReplicas: <least>, maxReplicas: <most> } } }
       stableFor: 1s
   target:
-    en: It aims at an average use of `<use>m` per pod.
-    es: Su objetivo es un uso medio de `<use>m` por pod.
+    en: The HPA aims at an average use of `<use>m` per pod.
+    es: Que el HPA busque un uso medio de `<use>m` por pod.
     check:
       like: { target: hpa/<app>, has: { spec: { metrics: [{ resource: { name: cpu } }] } } }
       and:

@@ -20,7 +20,7 @@ text:
 goals:
   active:
     en: The HPA knows the CPU utilization of the pods.
-    es: El HPA conoce la utilización de CPU de los pods.
+    es: Que el HPA conozca la utilización de CPU de los pods.
     check:
       object: { target: horizontalpodautoscaler/<app>, path: "status.conditions[type=ScalingActive].status", equals: "True" }
       and:

@@ -16,11 +16,11 @@ text:
 goals:
   tls:
     en: The Ingress uses the Secret `<app>-tls` for `<site>.example`.
-    es: El Ingress usa el Secret `<app>-tls` para `<site>.example`.
+    es: Que el Ingress use el Secret `<app>-tls` para `<site>.example`.
     check: { like: { target: ingress/<app>, has: { spec: { tls: [{ hosts: [<site>.example], secretName: <app>-tls }] } } }, stableFor: 1s }
   issued:
-    en: That Secret has a certificate for this host from `<issuer>`.
-    es: Ese Secret tiene un certificado de `<issuer>` para ese host.
+    en: "`<app>-tls` has a certificate for that host from `<issuer>`."
+    es: Un certificado de `<issuer>` para ese host en `<app>-tls`.
     check:
       like: { target: secret/<app>-tls, has: { metadata: { annotations: { cert-manager.io/issuer-name: <issuer>, cert-manager.io/alt-names: { $has: <site>.example } } } } }
       stableFor: 1s

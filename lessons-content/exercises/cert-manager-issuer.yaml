@@ -23,8 +23,8 @@ text:
   es: La CA propia del equipo debería firmar el Certificate `<app>`, pero este no llega a Ready. Averigua por qué y arréglalo.
 goals:
   issued:
-    en: "`<app>` is Ready, with a certificate from that CA."
-    es: "`<app>` está Ready, con un certificado de esa CA."
+    en: The Certificate `<app>` is Ready, signed by the team's CA.
+    es: El Certificate `<app>` listo, firmado por la CA del equipo.
     check:
       object: { target: certificate/<app>, path: "status.conditions[type=Ready].status", equals: "True" }
       and: [{ succeeds: "kubectl get secret <app>-tls -o jsonpath='{.data.tls\\.crt}' | base64 -d > /tmp/tls.crt && openssl verify -CAfile /tmp/ca.crt /tmp/tls.crt" }]

@@ -12,7 +12,7 @@ text:
 goals:
   renewed:
     en: "`/etc/kubernetes/pki/<name>.crt` is renewed, and the certificates beside it are unchanged."
-    es: "`/etc/kubernetes/pki/<name>.crt` está renovado, y los certificados de al lado no han cambiado."
+    es: Renovar `/etc/kubernetes/pki/<name>.crt`, sin cambiar los certificados de al lado.
     check:
       succeeds: >-
         ssh cp-1 'cd /etc/kubernetes/pki; openssl x509 -in <name>.crt -noout &&

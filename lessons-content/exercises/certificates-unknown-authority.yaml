@@ -15,7 +15,7 @@ text:
 goals:
   trusted:
     en: kubectl on `laptop` lists the nodes, and verifies the server's certificate.
-    es: kubectl lista los nodos en `laptop`, y verifica el certificado del servidor.
+    es: Que kubectl liste los nodos en `laptop` y verifique el certificado del servidor.
     check:
       succeeds: "kubectl get nodes && ! kubectl config view --minify | grep -q 'insecure-skip-tls-verify: true'"
       stableFor: 1s

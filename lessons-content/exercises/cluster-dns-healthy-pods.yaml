@@ -17,7 +17,7 @@ text:
 goals:
   reached:
     en: "`client` gets an answer from `<app>`, by its short and its full name."
-    es: "`client` recibe respuesta de `<app>`, por su nombre corto y por el completo."
+    es: Que `client` reciba respuesta de `<app>`, por su nombre corto y por el completo.
     check:
       reach: { from: pod/client, to: "http://<app>/", says: <page> }
       and: [{ reach: { from: pod/client, to: "http://<app>.default.svc.cluster.local/", says: <page> } }]

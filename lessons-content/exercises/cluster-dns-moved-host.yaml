@@ -16,7 +16,7 @@ text:
 goals:
   moved:
     en: "`<db>.internal` resolves only to `192.0.2.<new>`. Other names resolve as before."
-    es: "`<db>.internal` se resuelve solo a `192.0.2.<new>`. Los demás nombres, como antes."
+    es: Que `<db>.internal` se resuelva solo a `192.0.2.<new>`, y los demás nombres, como antes.
     check:
       like: { target: configmap/kube-system/coredns, has: { data: { $has: 192.0.2.<new> } } }
       and:

@@ -12,7 +12,7 @@ text:
 goals:
   first:
     en: "`/opt/first` names who reported `<first>`, as the event does."
-    es: "`/opt/first` nombra a quien emitió `<first>`, con el nombre que da el evento."
+    es: Que `/opt/first` nombre a quien emitió `<first>`, tal como lo hace el evento.
     check:
       succeeds: >-
         case <first> in Successful*) name=replicaset;; *) name=deployment;; esac;
@@ -20,7 +20,7 @@ goals:
       stableFor: 1s
   second:
     en: "`/opt/second` names who reported `<second>`."
-    es: "`/opt/second` nombra a quien emitió `<second>`."
+    es: Que `/opt/second` nombre a quien emitió `<second>`.
     check:
       succeeds: >-
         case <second> in Started) name='kubelet(, node-1)?';; *) name='(default-|kube-)?scheduler';; esac;

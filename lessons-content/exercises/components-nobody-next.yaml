@@ -30,7 +30,7 @@ text:
 goals:
   running:
     en: <count> pods of `<app>` are Ready, on a node that you did not choose.
-    es: <count> pods de `<app>` están Ready, sin que tú les elijas el nodo.
+    es: <count> pods de `<app>` listos, sin que tú les elijas el nodo.
     check:
       podsReady: { selector: app=<app>, count: <count>, of: deployment/<app> }
       and: [{ like: { target: deployment/<app>, has: { spec: { template: { spec: { nodeName: null } } } } } }]

@@ -35,7 +35,7 @@ text:
 goals:
   running:
     en: The pod of `<app>` runs, with `<key>=<value>`.
-    es: El pod de `<app>` corre, con `<key>=<value>`.
+    es: El pod de `<app>` en marcha, con `<key>=<value>`.
     check:
       like: { target: deployment/<app>, ready: true, has: { spec: { template: { spec: { containers: { $has: configMap } } } } } }
       and:

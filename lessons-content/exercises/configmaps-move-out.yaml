@@ -37,12 +37,12 @@ text:
   es: El Deployment `<app>`, de `<app>.yaml`, lleva sus ajustes escritos como variables. Pásalos a un ConfigMap nuevo, `<settings>`. El programa debe recibir las mismas variables que ahora.
 goals:
   stored:
-    en: The ConfigMap `<settings>` has those variables, with their values.
-    es: El ConfigMap `<settings>` tiene esas variables, con sus valores.
+    en: The ConfigMap `<settings>` has the variables of `<app>`, with their values.
+    es: Las variables de `<app>` y sus valores en el ConfigMap `<settings>`.
     check: { like: { target: configmap/<settings>, has: { data: { <key>: <value>, <second>: <other> } } }, stableFor: 1s }
   used:
-    en: "`<app>` gets them from there, and no longer holds the values itself."
-    es: "`<app>` las recibe de ahí, y ya no lleva los valores escritos."
+    en: "`<app>` reads them from `<settings>`, and no longer holds the values."
+    es: Que `<app>` las lea de `<settings>` y ya no lleve los valores escritos.
     check:
       like:
         target: deployment/<app>

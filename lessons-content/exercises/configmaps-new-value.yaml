@@ -37,15 +37,15 @@ text:
   es: El Deployment `<app>` toma sus variables de uno de los ConfigMaps de aquí. Desde ahora `<key>` debe valer `<value>`. Deja los demás ajustes como están.
 goals:
   stored:
-    en: Its ConfigMap has `<key>=<value>`. No other value changes.
-    es: Su ConfigMap tiene `<key>=<value>`. Ningún otro valor cambia.
+    en: The ConfigMap of `<app>` has `<key>=<value>`, and no other change.
+    es: "`<key>=<value>` en el ConfigMap de `<app>`, sin cambiar nada más."
     check:
       like: { target: configmap/<settings>, has: { data: { <key>: <value>, <kept>: <same> } } }
       and: [{ like: { target: configmap/<spare>, has: { data: { <key>: <old>, <kept>: <same> } } } }]
       stableFor: 1s
   used:
-    en: The pod of `<app>` runs with the new value from that ConfigMap.
-    es: El pod de `<app>` corre con el valor nuevo de ese ConfigMap.
+    en: The pod of `<app>` runs with the new value from its ConfigMap.
+    es: Que el pod de `<app>` corra con el valor nuevo de su ConfigMap.
     check:
       succeeds: kubectl exec deployment/<app> -- printenv <key> | grep -qx <value>
       and:

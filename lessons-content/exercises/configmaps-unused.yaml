@@ -16,7 +16,7 @@ text:
 goals:
   tidy:
     en: The unused ConfigMaps are gone, and those in use are still there.
-    es: Los ConfigMaps sin uso ya no existen, y los que se usan siguen ahí.
+    es: Borrar los ConfigMaps sin uso, y conservar los que se usan.
     check: { objects: { kind: configmaps, names: [kube-root-ca.crt, <used>, <shared>, <needed>] }, stableFor: 1s }
 hints:
   - en: A ConfigMap does not know who uses it. `kubectl describe` shows which ones a Deployment names.

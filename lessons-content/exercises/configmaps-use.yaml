@@ -32,11 +32,11 @@ text:
 goals:
   created:
     en: The ConfigMap `<settings>` has `<key>=<value>`.
-    es: El ConfigMap `<settings>` tiene `<key>=<value>`.
+    es: Que el ConfigMap `<settings>` tenga `<key>=<value>`.
     check: { like: { target: configmap/<settings>, has: { data: { <key>: <value> } } }, stableFor: 1s }
   used:
-    en: The pod of `<app>` gets `<key>` from that ConfigMap.
-    es: El pod de `<app>` recibe `<key>` de ese ConfigMap.
+    en: The pod of `<app>` gets `<key>` from `<settings>`.
+    es: Que el pod de `<app>` reciba `<key>` de `<settings>`.
     check:
       like: { target: deployment/<app>, ready: true, has: { spec: { template: { spec: { containers: { $has: <settings> } } } } } }
       and:

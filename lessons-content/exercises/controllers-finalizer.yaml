@@ -16,7 +16,7 @@ text:
 goals:
   gone:
     en: "`<kind>/<app>` is gone."
-    es: "`<kind>/<app>` ya no existe."
+    es: Que desaparezca `<kind>/<app>`.
     check:
       object: { target: <kind>/<app>, path: metadata.name, equals: "<none>" }
       stableFor: 1s

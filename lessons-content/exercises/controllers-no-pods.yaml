@@ -16,7 +16,7 @@ text:
 goals:
   running:
     en: The control plane works, and both pods of `<app>` are Ready.
-    es: El control plane funciona, y los dos pods de `<app>` están Ready.
+    es: Que el control plane funcione, con los dos pods de `<app>` listos.
     check:
       podsReady: { selector: app=<app>, count: 2, of: deployment/<app> }
       and: [{ process: { process: cp-1/kube-<component> } }]

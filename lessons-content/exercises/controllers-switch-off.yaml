@@ -10,8 +10,8 @@ text:
   es: Durante una migración, el `<kind>-controller` no debe actuar. Desactívalo en el controller manager de `cp-1`. Su flag `--controllers` elige cuáles se ejecutan.
 goals:
   disabled:
-    en: The controller manager runs with all its default controllers, except that one.
-    es: El controller manager corre con todos sus controladores por defecto, salvo ese.
+    en: The controller manager runs with all its default controllers, except the `<kind>-controller`.
+    es: Que el controller manager corra con todos sus controladores por defecto, salvo `<kind>-controller`.
     check:
       like:
         target: pod/kube-system/kube-controller-manager-cp-1

@@ -32,7 +32,7 @@ text:
 goals:
   serving:
     en: The pod of `<app>` stays up, and nginx answers in it.
-    es: El pod de `<app>` no se cae, y nginx responde en él.
+    es: Que el pod de `<app>` no se caiga y nginx responda en él.
     check:
       like: { target: deployment/<app>, ready: true }
       and: [{ succeeds: kubectl exec deployment/<app> -- curl -s localhost | grep -q nginx }]

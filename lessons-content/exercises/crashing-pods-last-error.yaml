@@ -26,8 +26,8 @@ text:
   es: El pod `<app>` procesa pedidos. Falló una vez, y desde entonces funciona bien. Los desarrolladores quieren el número del pedido que lo hizo fallar.
 goals:
   written:
-    en: The file `answer.txt` holds that number, and nothing else.
-    es: El archivo `answer.txt` contiene ese número, y nada más.
+    en: The file `answer.txt` holds the number of that order, and nothing else.
+    es: El número de ese pedido, y nada más, en el archivo `answer.txt`.
     check: { answer: { path: /root/answer.txt, is: "<bad>" }, stableFor: 0s }
 hints:
   - en: After a restart, `kubectl logs` shows only the log of the new container.

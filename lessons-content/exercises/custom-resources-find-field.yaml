@@ -38,8 +38,8 @@ text:
   es: Una herramienta de copias añadió un tipo en el grupo de API `<group>.example`. El clúster tiene un objeto de ese tipo, en algún namespace.
 goals:
   kept:
-    en: That object keeps each copy for <days> days, and makes copies as often as before.
-    es: Ese objeto conserva cada copia <days> días, y hace copias con la misma frecuencia.
+    en: The tool's object keeps each copy for <days> days, and makes copies as often as before.
+    es: Que el objeto de la herramienta conserve cada copia <days> días, y haga copias con la misma frecuencia.
     check:
       succeeds: >-
         kubectl get '<kind>/<name>' -n <ns> -o jsonpath='{.spec.<field>} {.spec.<other>}' | grep -qx '<days> 7'

@@ -38,7 +38,7 @@ text:
 goals:
   stored:
     en: The Pipeline `<new>` exists as in the file, and the Pipeline `<old>` is still there.
-    es: El Pipeline `<new>` existe tal como está en el archivo, y el Pipeline `<old>` sigue ahí.
+    es: Que el Pipeline `<new>` exista tal como está en el archivo, y el Pipeline `<old>` siga ahí.
     check:
       like: { target: pipeline/<new>, has: { spec: { branch: main, retries: <count> } } }
       and:

@@ -32,7 +32,7 @@ text:
 goals:
   placed:
     en: "`<app>` keeps one Ready pod on each node with `<label>=<value>`, and on no other."
-    es: "`<app>` mantiene un pod Ready en cada nodo con `<label>=<value>`, y en ningún otro."
+    es: Que `<app>` mantenga un pod listo en cada nodo con `<label>=<value>`, y en ningún otro.
     check:
       like: { target: daemonset/<app>, ready: true, has: { spec: { template: { spec: { containers: [{ image: "nginx:1.27" }] } } }, status: { desiredNumberScheduled: 2 } } }
       and:

@@ -39,7 +39,7 @@ text:
 goals:
   everywhere:
     en: "`<app>` runs on the three workers and not on `cp-1`. The nodes are unchanged."
-    es: "`<app>` corre en los tres workers y no en `cp-1`. Los nodos siguen igual."
+    es: Que `<app>` corra en los tres workers y no en `cp-1`, sin cambiar los nodos.
     check:
       podsReady: { selector: app=<app>, count: 3, of: daemonset/<app> }
       and:

@@ -11,7 +11,7 @@ text:
 goals:
   running:
     en: The Deployment `<app>` has <count> Ready pods of `<image>`.
-    es: El Deployment `<app>` tiene <count> pods Ready de `<image>`.
+    es: Un Deployment `<app>` con <count> pods listos de `<image>`.
     check:
       like: { target: deployment/<app>, ready: true, has: { spec: { replicas: <count>, template: { spec: { containers: [{ image: "<image>" }] } } } } }
       stableFor: 1s

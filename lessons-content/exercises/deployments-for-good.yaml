@@ -16,8 +16,8 @@ text:
   es: El proyecto `<project>` terminó. Un colega borra sus pods, que tienen el label `project=<project>`, pero siempre vuelven. Elimínalos para siempre.
 goals:
   removed:
-    en: Those pods and whatever created them are gone. The rest still runs.
-    es: Ya no existen esos pods ni lo que los creaba. El resto sigue corriendo.
+    en: The pods of `<project>` and what creates them are gone; the rest runs.
+    es: Borrar los pods de `<project>` y lo que los crea, y que el resto siga en marcha.
     check:
       objects: { kind: deployments, count: 2 }
       and:

@@ -14,14 +14,14 @@ text:
   es: Aquí hay un pod que no volvería si lo borraran. Sustitúyelo por un Deployment con el nombre y la imagen de ese pod, y <count> réplicas.
 goals:
   managed:
-    en: The new Deployment has <count> Ready pods of that image.
-    es: El Deployment nuevo tiene <count> pods Ready de esa imagen.
+    en: The new Deployment has <count> Ready pods of the old pod's image.
+    es: Un Deployment nuevo con <count> pods listos de la imagen del pod.
     check:
       like: { target: deployment/<app>, ready: true, has: { spec: { replicas: <count>, template: { spec: { containers: [{ image: "<image>" }] } } } } }
       stableFor: 1s
   removed:
-    en: The old pod is gone. What else was there still runs.
-    es: El pod viejo ya no existe. Lo demás que había sigue corriendo.
+    en: The old pod is gone, and everything else still runs.
+    es: Que desaparezca el pod viejo y todo lo demás siga en marcha.
     check:
       objects: { kind: pods, where: { metadata: { ownerReferences: null } }, count: 0 }
       and: [{ like: { target: deployment/<other>, ready: true } }]

@@ -34,7 +34,7 @@ text:
 goals:
   lasts:
     en: "`<app>` has today's number of pods, and its file asks for the same."
-    es: "`<app>` tiene el número de pods de hoy, y su archivo pide el mismo."
+    es: "`<app>` con el número de pods de hoy, y que su archivo pida el mismo."
     check:
       manifest: { path: /root/<app>.yaml, target: deployment/<app>, applied: true, has: { spec: { replicas: <count> } } }
       and: [{ like: { target: deployment/<app>, ready: true, has: { spec: { replicas: <count> } } } }]

@@ -32,7 +32,7 @@ text:
 goals:
   running:
     en: The Deployment `<app>` has <count> Ready pods of nginx 1.27.
-    es: El Deployment `<app>` tiene <count> pods Ready de nginx 1.27.
+    es: Que el Deployment `<app>` tenga <count> pods listos de nginx 1.27.
     check:
       like: { target: deployment/<app>, ready: true, has: { spec: { replicas: <count>, template: { spec: { containers: [{ image: { $has: "nginx:1.27" } }] } } } } }
       stableFor: 1s

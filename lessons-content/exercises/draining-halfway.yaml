@@ -18,7 +18,7 @@ text:
 goals:
   moved:
     en: "`<node>` stays cordoned, and the 3 pods of `<app>` are Ready on other nodes, with the same budget."
-    es: "`<node>` sigue cerrado, y los 3 pods de `<app>` están Ready en otros nodos, con el mismo presupuesto."
+    es: Los 3 pods de `<app>` listos en otros nodos, con `<node>` aún cerrado y el mismo presupuesto.
     check:
       containers: { pods: default/<app>-, host: <node>, count: 0 }
       and:

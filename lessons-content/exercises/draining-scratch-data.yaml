@@ -18,11 +18,11 @@ text:
 goals:
   closed:
     en: "`<node>` is marked as unschedulable."
-    es: "`<node>` está marcado como no planificable."
+    es: Marcar `<node>` como no planificable.
     check: { like: { target: node/<node>, has: { spec: { unschedulable: true } } }, stableFor: 1s }
   moved:
     en: The <count> pods of `<app>` are Ready on other nodes.
-    es: Los <count> pods de `<app>` están Ready en otros nodos.
+    es: Los <count> pods de `<app>` listos en otros nodos.
     check:
       containers: { pods: default/<app>-, host: <node>, count: 0 }
       and: [{ podsReady: { selector: app=<app>, count: <count>, of: deployment/<app> } }]

@@ -21,7 +21,7 @@ text:
 goals:
   restored:
     en: The API server serves the data of the newer snapshot.
-    es: El API server sirve los datos del snapshot más reciente.
+    es: Que el API server sirva los datos del snapshot más reciente.
     check:
       succeeds: kubectl -n default get configmaps > /tmp/maps && grep -q <lost> /tmp/maps && grep -q <later> /tmp/maps && ! grep -q <junk> /tmp/maps
       # A ConfigMap that is created again by hand has another uid.

@@ -12,7 +12,7 @@ text:
 goals:
   saved:
     en: "`/opt/<name>.db` on `laptop` is a valid snapshot of this cluster's etcd."
-    es: "`/opt/<name>.db`, en `laptop`, es un snapshot válido del etcd de este clúster."
+    es: Un snapshot válido del etcd de este clúster en `/opt/<name>.db`, en `laptop`.
     check:
       succeeds: >-
         grep -q configmaps/default/<marker> /opt/<name>.db && scp /opt/<name>.db cp-1:/tmp/check.db &&

@@ -14,7 +14,7 @@ text:
 goals:
   whole:
     en: All three members of etcd are healthy.
-    es: Los tres miembros de etcd están sanos.
+    es: Los tres miembros de etcd sanos.
     check: { etcdHealthy: 3, stableFor: 2s }
 hints:
   - en: "`etcdctl endpoint status --cluster` asks every member. One does not answer."

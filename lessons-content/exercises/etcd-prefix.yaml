@@ -12,7 +12,7 @@ text:
 goals:
   cleaned:
     en: No key under `/<app>/` is left, and the successor's keys are untouched.
-    es: No queda ninguna clave bajo `/<app>/`, y las del sucesor están intactas.
+    es: Que no quede ninguna clave bajo `/<app>/`, sin tocar las del sucesor.
     check:
       succeeds: '[ -z "$(ssh cp-1 etcdctl get /<app>/ --prefix --keys-only)" ]'
       and:

@@ -13,7 +13,7 @@ text:
 goals:
   writable:
     en: The API server accepts writes again.
-    es: El API server vuelve a aceptar escrituras.
+    es: Que el API server vuelva a aceptar escrituras.
     check: { apiWritable: true, stableFor: 5s }
 hints:
   - { en: "Try to create something, and read the error. On `cp-1`, `etcdctl` has `alarm list` and `endpoint status`.", es: "Intenta crear algo y lee el error. En `cp-1`, `etcdctl` tiene `alarm list` y `endpoint status`." }

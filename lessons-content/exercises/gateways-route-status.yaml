@@ -34,7 +34,7 @@ text:
 goals:
   reached:
     en: "`<site>.example` shows the page, through the Gateway."
-    es: "`<site>.example` muestra la página, a través del Gateway."
+    es: Que `<site>.example` muestre la página, a través del Gateway.
     check:
       reach: { from: laptop, to: "http://<site>.example/", says: <page> }
       and: [{ like: { target: gateway/<gateway>, has: { status: { listeners: [{ attachedRoutes: { $not: 0 } }] } } } }, { succeeds: "! kubectl get ingress -o name | grep -q ." }]

@@ -33,7 +33,7 @@ text:
 goals:
   routed:
     en: The HTTPRoute `<app>` sends `<site>.example`, and no other host, to the Service `<app>`.
-    es: El HTTPRoute `<app>` envía `<site>.example`, y ningún otro host, al Service `<app>`.
+    es: Que el HTTPRoute `<app>` envíe `<site>.example`, y ningún otro host, al Service `<app>`.
     check:
       like: { target: httproute/<app>, has: { spec: { hostnames: { $only: [<site>.example] }, rules: [{ backendRefs: [{ name: <app> }] }] } } }
       and:

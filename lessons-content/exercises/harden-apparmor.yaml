@@ -23,11 +23,11 @@ text:
 goals:
   loaded:
     en: The profile is loaded on `node-1`, and enforced.
-    es: El perfil está cargado en `node-1`, en modo enforce.
+    es: El perfil cargado en `node-1`, en modo enforce.
     check: { succeeds: "ssh node-1 cat /sys/kernel/security/apparmor/profiles | grep -qxF 'k8s-<profile> (enforce)'", stableFor: 1s }
   confined:
-    en: The pod of the Deployment `<app>` is Ready, and runs with that profile.
-    es: El pod del Deployment `<app>` está Ready y corre con ese perfil.
+    en: The pod of the Deployment `<app>` is Ready, and runs with the profile.
+    es: El pod del Deployment `<app>` listo, con el perfil aplicado.
     check:
       like: { target: deployment/<app>, ready: true, has: { spec: { template: { $has: k8s-<profile> } } } }
       and:

@@ -26,7 +26,7 @@ text:
 goals:
   secrets:
     en: "`/var/log/kubernetes/audit.log` records requests for Secrets, without their data, and no others."
-    es: "`/var/log/kubernetes/audit.log` registra las peticiones de Secrets, sin sus datos, y ninguna otra."
+    es: Que `/var/log/kubernetes/audit.log` registre las peticiones de Secrets, sin sus datos, y ninguna otra.
     check:
       setting: { of: cp-1/kube-apiserver, name: --audit-log-path, not: <none> }
       and:
@@ -37,7 +37,7 @@ goals:
       stableFor: 1s
   kept:
     en: The API server keeps old audit logs for <days> days.
-    es: El API server conserva <days> días los logs de auditoría antiguos.
+    es: Que el API server conserve <days> días los logs de auditoría antiguos.
     check:
       setting: { of: cp-1/kube-apiserver, name: --audit-log-maxage, equals: <days> }
       and: [{ like: { target: pod/kube-system/kube-apiserver-cp-1, ready: true } }]

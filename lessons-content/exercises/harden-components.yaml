@@ -17,21 +17,21 @@ text:
 goals:
   kubelet:
     en: The kubelet refuses anonymous requests, and authorizes the others in the mode `Webhook`.
-    es: El kubelet rechaza las peticiones anónimas, y autoriza las demás en modo `Webhook`.
+    es: Que el kubelet rechace las peticiones anónimas y autorice las demás en modo `Webhook`.
     check:
       setting: { of: node-1/kubelet, name: authentication.anonymous.enabled, equals: "false" }
       and: [{ setting: { of: node-1/kubelet, name: authorization.mode, equals: Webhook } }]
       stableFor: 1s
   etcd:
     en: etcd accepts only clients with a certificate from its own CA.
-    es: etcd solo acepta clientes con un certificado de su propia CA.
+    es: Que etcd solo acepte clientes con un certificado de su propia CA.
     check:
       setting: { of: cp-1/etcd, name: --trusted-ca-file, equals: /etc/kubernetes/pki/etcd/ca.crt }
       and: [{ succeeds: "! ssh cp-1 curl -sk -m 2 https://127.0.0.1:2379/version" }, { apiWritable: true }]
       stableFor: 1s
   plugin:
     en: The API server runs the admission plugin `NodeRestriction`.
-    es: El API server ejecuta el plugin de admisión `NodeRestriction`.
+    es: Que el API server ejecute el plugin de admisión `NodeRestriction`.
     check:
       setting: { of: cp-1/kube-apiserver, name: --enable-admission-plugins, has: NodeRestriction }
       and:

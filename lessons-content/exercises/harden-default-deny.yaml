@@ -17,7 +17,7 @@ text:
 goals:
   closed:
     en: The NetworkPolicy `deny` closes all pods of the namespace, also future ones, to incoming connections.
-    es: La NetworkPolicy `deny` cierra a las conexiones entrantes todos los pods del namespace, también los futuros.
+    es: Que la NetworkPolicy `deny` cierre a las conexiones entrantes todos los pods del namespace, también los futuros.
     check:
       like:
         target: networkpolicy/<ns>/deny
@@ -26,7 +26,7 @@ goals:
       stableFor: 1s
   allowed:
     en: "`<app>` reaches `http://<db>`, and no other pod does."
-    es: "`<app>` llega a `http://<db>`, y ningún otro pod lo hace."
+    es: Que `<app>` llegue a `http://<db>`, y ningún otro pod lo haga.
     check:
       reach: { from: pod/<ns>/<stranger>, to: "http://<db>/", status: 0 }
       and:

@@ -26,8 +26,8 @@ text:
   es: Quien tenga una copia de etcd puede leer los Secrets de este clúster. `/etc/kubernetes/pki/<file>.yaml`, en `cp-1`, es una EncryptionConfiguration con una clave nueva. El pod del API server monta ese directorio, pero nada usa aún el archivo.
 goals:
   new:
-    en: The API server encrypts new Secrets with that key.
-    es: El API server cifra los Secrets nuevos con esa clave.
+    en: The API server encrypts new Secrets with the new key.
+    es: Que el API server cifre los Secrets nuevos con la clave nueva.
     check:
       setting: { of: cp-1/kube-apiserver, name: --encryption-provider-config, not: <none> }
       and:
@@ -37,7 +37,7 @@ goals:
       stableFor: 1s
   old:
     en: The Secrets that exist, in all namespaces, are stored encrypted too.
-    es: Los Secrets que ya existen, en todos los namespaces, también están guardados cifrados.
+    es: Que también se guarden cifrados los Secrets que ya existen, en todos los namespaces.
     check:
       encrypted: { keys: /registry/secrets/, prefix: "k8s:enc:aescbc:v1:<key>:" }
       and: [{ exists: secret/<secret> }, { exists: secret/<far>/<other> }]

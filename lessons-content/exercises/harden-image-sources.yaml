@@ -37,7 +37,7 @@ text:
 goals:
   limited:
     en: The namespace `<ns>` admits only pods whose images are all from the registry `<site>.example`.
-    es: El namespace `<ns>` solo admite pods cuyas imágenes son todas del registry `<site>.example`.
+    es: Que el namespace `<ns>` solo admita pods con todas sus imágenes del registry `<site>.example`.
     check:
       succeeds: >-
         admits() { kubectl -n <ns> run probe --dry-run=server --image="$@"; };
@@ -48,8 +48,8 @@ goals:
         - manifest: { path: /opt/policy.yaml, target: validatingadmissionpolicybinding/image-sources, applied: true }
       stableFor: 1s
   local:
-    en: That rule does not apply to other namespaces.
-    es: Esa regla no se aplica a otros namespaces.
+    en: The rule does not apply to other namespaces.
+    es: Que la regla no se aplique a otros namespaces.
     check:
       succeeds: >-
         admits() { kubectl -n $1 run probe --dry-run=server --image=nginx; };

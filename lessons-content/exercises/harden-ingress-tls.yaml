@@ -16,8 +16,8 @@ text:
   es: El Ingress `<app>` sirve `<site>.example` sin certificado propio. Tienes uno en `/opt/tls.crt`, con la clave `/opt/tls.key`. Un Ingress toma sus certificados de Secrets, que nombra en `spec.tls`. Un Secret `tls` se crea con `--cert` y `--key`.
 goals:
   served:
-    en: "`https://<site>.example` answers with that certificate."
-    es: "`https://<site>.example` responde con ese certificado."
+    en: "`https://<site>.example` answers with your certificate."
+    es: Que `https://<site>.example` responda con tu certificado.
     check: { succeeds: "curl -s -m 3 --cacert /opt/tls.crt https://<site>.example/ | grep -q <page>", stableFor: 1s }
 hints:
   - en: "`create secret` has a form `tls`, which takes the two files. The Secret must be in the namespace of the Ingress."

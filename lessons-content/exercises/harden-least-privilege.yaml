@@ -17,7 +17,7 @@ text:
 goals:
   least:
     en: "`<account>` may `get` the Secret `<secret>`, and has no other rights of its own."
-    es: "`<account>` puede hacer `get` del Secret `<secret>`, y no tiene ningún otro permiso propio."
+    es: Que `<account>` pueda hacer `get` del Secret `<secret>` y no tenga ningún otro permiso propio.
     check:
       canI: { as: "system:serviceaccount:<ns>:<account>", verb: list, resource: secrets, namespace: <ns>, allowed: false }
       and:

@@ -20,11 +20,11 @@ text:
 goals:
   enforced:
     en: The namespace refuses new pods that break `baseline`.
-    es: El namespace rechaza los pods nuevos que no cumplen `baseline`.
+    es: Que el namespace rechace los pods nuevos que no cumplan `baseline`.
     check: { like: { target: namespace/<ns>, has: { metadata: { labels: { pod-security.kubernetes.io/enforce: { $any: [baseline, restricted] } } } } }, stableFor: 1s }
   removed:
-    en: The one pod that breaks it is gone, and the others still run.
-    es: El único pod que no lo cumple ya no está, y los demás siguen corriendo.
+    en: The one pod that breaks `baseline` is gone, and the others still run.
+    es: Borrar el único pod que no cumple `baseline`, y que los demás sigan en marcha.
     check:
       succeeds: '! kubectl -n <ns> get pod <bad>'
       and: [{ like: { target: pod/<ns>/<first>, ready: true } }, { like: { target: pod/<ns>/<second>, ready: true } }]

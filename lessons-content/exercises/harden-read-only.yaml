@@ -14,7 +14,7 @@ text:
 goals:
   locked:
     en: The root file system of `<app>` is read-only, and the application still writes its file.
-    es: El sistema de archivos raíz de `<app>` es de solo lectura, y la aplicación sigue escribiendo su archivo.
+    es: Que el sistema de archivos raíz de `<app>` sea de solo lectura y la aplicación siga escribiendo su archivo.
     check:
       like:
         target: deployment/<app>

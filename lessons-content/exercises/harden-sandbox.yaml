@@ -18,11 +18,11 @@ text:
 goals:
   class:
     en: The RuntimeClass `<class>` stands for gVisor.
-    es: La RuntimeClass `<class>` representa a gVisor.
+    es: Una RuntimeClass `<class>` que represente a gVisor.
     check: { like: { target: runtimeclass/<class>, has: { handler: runsc } }, stableFor: 1s }
   sandboxed:
-    en: The pod of `<app>` runs in it, so that `dmesg` there shows gVisor.
-    es: El pod de `<app>` corre con ella, de modo que `dmesg` muestra allí gVisor.
+    en: The pod of `<app>` runs with `<class>`, and its `dmesg` shows gVisor.
+    es: Que el pod de `<app>` corra con `<class>` y su `dmesg` muestre gVisor.
     check:
       like: { target: deployment/<app>, ready: true, has: { spec: { template: { spec: { runtimeClassName: <class> } } } } }
       and: [{ succeeds: kubectl exec deployment/<app> -- dmesg | grep -q gVisor }]

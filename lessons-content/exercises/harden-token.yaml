@@ -14,11 +14,11 @@ text:
 goals:
   account:
     en: New pods of the ServiceAccount `<account>` get no token, unless they ask for one.
-    es: Los pods nuevos de la ServiceAccount `<account>` no reciben token, salvo que lo pidan.
+    es: Que los pods nuevos de la ServiceAccount `<account>` no reciban token, salvo que lo pidan.
     check: { like: { target: serviceaccount/<account>, has: { automountServiceAccountToken: false } }, stableFor: 1s }
   pod:
     en: The pod of `<app>` is Ready, and has no token.
-    es: El pod de `<app>` está Ready y no tiene token.
+    es: El pod de `<app>` listo y sin token.
     check:
       like: { target: deployment/<app>, ready: true }
       and: [{ succeeds: kubectl exec deployment/<app> -- test ! -e /var/run/secrets/kubernetes.io/serviceaccount/token }]

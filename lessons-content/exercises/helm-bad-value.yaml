@@ -36,7 +36,7 @@ text:
 goals:
   running:
     en: "`<app>` runs nginx 1.28, as its newest revision describes it."
-    es: "`<app>` ejecuta nginx 1.28, tal como lo describe su última revisión."
+    es: Que `<app>` ejecute nginx 1.28, y su última revisión diga lo mismo.
     check:
       like: { target: deployment/<app>, ready: true, has: { spec: { template: { spec: { containers: [{ image: { $has: "nginx:1.28" } }] } } } } }
       and:

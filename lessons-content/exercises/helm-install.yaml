@@ -48,7 +48,7 @@ text:
 goals:
   installed:
     en: The release `<app>` has <count> replicas, which answer `<page>`.
-    es: La release `<app>` tiene <count> réplicas, que responden `<page>`.
+    es: Una release `<app>` con <count> réplicas, que respondan `<page>`.
     check:
       like: { target: deployment/<app>, ready: true, has: { spec: { replicas: <count> } } }
       and:
@@ -59,7 +59,7 @@ goals:
       stableFor: 1s
   removed:
     en: The release that was there before is gone, with its objects.
-    es: La release que había antes ya no existe, ni sus objetos.
+    es: Que desaparezca la release que había antes, con sus objetos.
     check:
       object: { target: deployment/<old>, path: metadata.name, equals: <none> }
       and:

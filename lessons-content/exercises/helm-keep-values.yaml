@@ -37,7 +37,7 @@ text:
 goals:
   scaled:
     en: A new revision of `<app>` has <count> Ready pods, with the same text.
-    es: Una revisión nueva de `<app>` tiene <count> pods Ready, con el mismo texto.
+    es: Una revisión nueva de `<app>` con <count> pods listos y el mismo texto.
     check:
       like: { target: deployment/<app>, ready: true, has: { spec: { replicas: <count>, template: { spec: { containers: [{ args: [-text=<page>] }] } } } } }
       and:

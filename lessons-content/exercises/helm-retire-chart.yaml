@@ -37,8 +37,8 @@ text:
   es: Ya nadie mantiene el chart `<chart>`. Elimina todas las releases que se instalaron con él, y ninguna más.
 goals:
   removed:
-    en: Those releases are gone, with their objects. The others still run.
-    es: Esas releases ya no existen, ni sus objetos. Las demás siguen corriendo.
+    en: The releases of `<chart>` and their objects are gone; the rest run.
+    es: Borrar las releases de `<chart>` con sus objetos, y solo esas.
     check:
       objects: { kind: deployments, names: [<third>, <fourth>] }
       and:

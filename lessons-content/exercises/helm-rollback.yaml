@@ -54,7 +54,7 @@ text:
 goals:
   restored:
     en: The release answers again, with the last text that worked.
-    es: La release vuelve a responder, con el último texto que funcionó.
+    es: Que la release vuelva a responder con el último texto que funcionó.
     check:
       reach: { from: pod/client, to: "http://<app>/", says: <page>-<good> }
       and:

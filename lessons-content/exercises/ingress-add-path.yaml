@@ -17,8 +17,8 @@ text:
   es: "Los clientes usan el sitio web de `<site>.example`. El Service `<back>` es nuevo, y debe responder una parte: `/<path>` y todas las rutas que cuelgan de ella."
 goals:
   split:
-    en: Those paths go to `<back>`, and all others go where they do now.
-    es: Esas rutas van a `<back>`, y las demás siguen yendo adonde van ahora.
+    en: "`/<path>` and the paths below it go to `<back>`, and the rest as now."
+    es: Que `/<path>` y sus subrutas vayan a `<back>`, y el resto, como ahora.
     check:
       reach: { from: laptop, to: "http://<site>.example/<path>", says: page of <back> }
       and:

@@ -18,8 +18,8 @@ text:
   es: El Service `<admin>` es solo para los pods del clúster, pero cualquiera llega a él desde fuera. Cierra todas las entradas. El sitio web de `<site>.example` debe seguir abierto.
 goals:
   closed:
-    en: No rule leads to `<admin>`. It still runs, and so does the website.
-    es: Ninguna regla lleva a `<admin>`. Sigue funcionando, y el sitio web también.
+    en: No rule leads to `<admin>`, but it and the website still run.
+    es: Que ninguna regla lleve a `<admin>`, sin apagarlo ni apagar el sitio.
     check:
       objects: { kind: ingresses, where: { spec: { $has: <admin> } }, count: 0 }
       and:

@@ -18,14 +18,14 @@ text:
 goals:
   moved:
     en: Every path shows at `<site>.example` what it showed at the old name.
-    es: Cada ruta muestra en `<site>.example` lo que mostraba con el nombre viejo.
+    es: Que cada ruta muestre en `<site>.example` lo que mostraba con el nombre viejo.
     check:
       reach: { from: laptop, to: "http://<site>.example/news", says: page of <front> }
       and: [{ reach: { from: laptop, to: "http://<site>.example/<path>/today", says: page of <back> } }]
       stableFor: 1s
   closed:
     en: "`<old>.example` answers with 404."
-    es: "`<old>.example` responde con 404."
+    es: Que `<old>.example` responda con 404.
     check:
       reach: { from: laptop, to: "http://<old>.example/", status: 404 }
       and: [{ reach: { from: laptop, to: "http://<old>.example/<path>", status: 404 } }]

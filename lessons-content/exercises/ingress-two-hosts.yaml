@@ -17,14 +17,14 @@ text:
 goals:
   site:
     en: Every path of `<site>.example` goes to the Service `<front>`.
-    es: Todas las rutas de `<site>.example` van al Service `<front>`.
+    es: Que todas las rutas de `<site>.example` vayan al Service `<front>`.
     check:
       like: { target: ingress/<front>, has: { spec: { $has: <front> } } }
       and: [{ reach: { from: laptop, to: "http://<site>.example/news", says: page of <front> } }]
       stableFor: 1s
   api:
     en: Every path of `api.<site>.example` goes to the Service `<back>`.
-    es: Todas las rutas de `api.<site>.example` van al Service `<back>`.
+    es: Que todas las rutas de `api.<site>.example` vayan al Service `<back>`.
     check:
       like: { target: ingress/<back>, has: { spec: { $has: <back> } } }
       and: [{ reach: { from: laptop, to: "http://api.<site>.example/news", says: page of <back> } }]

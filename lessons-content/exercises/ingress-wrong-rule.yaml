@@ -19,7 +19,7 @@ text:
 goals:
   reached:
     en: "`<site>.example` shows the page on your laptop."
-    es: "`<site>.example` muestra la página en tu laptop."
+    es: Que `<site>.example` muestre la página en tu laptop.
     check: { reach: { from: laptop, to: "http://<site>.example/", says: <page> }, stableFor: 1s }
 hints:
   - en: Follow the request. `kubectl describe ingress` shows a path, a Service and a port. Is each of them right?

@@ -17,7 +17,7 @@ text:
 goals:
   exported:
     en: The Job `<job>` has completed the export.
-    es: El Job `<job>` ha completado la exportación.
+    es: Que el Job `<job>` complete la exportación.
     check:
       like: { target: job/<job>, has: { status: { conditions: [{ type: Complete, status: "True" }] } } }
       and:

@@ -14,7 +14,7 @@ text:
 goals:
   daily:
     en: Each CronJob runs its task daily, at the same time as before.
-    es: Cada CronJob ejecuta su tarea a diario, a la misma hora que antes.
+    es: Que cada CronJob ejecute su tarea a diario, a la hora de antes.
     check:
       like:
         target: cronjob/<task>

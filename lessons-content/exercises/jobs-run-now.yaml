@@ -13,7 +13,7 @@ text:
 goals:
   sent:
     en: The Job `<job>` has sent the report. The CronJob keeps its schedule.
-    es: El Job `<job>` ha enviado el informe. El CronJob conserva su horario.
+    es: Que el Job `<job>` envíe el informe y el CronJob conserve su horario.
     check:
       like: { target: job/<job>, has: { status: { conditions: [{ type: Complete, status: "True" }] } } }
       and:

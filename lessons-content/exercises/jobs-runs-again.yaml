@@ -16,7 +16,7 @@ text:
 goals:
   once:
     en: The import is complete, and would have been retried after a failure.
-    es: La importación terminó, y tras un fallo se habría reintentado.
+    es: Que la importación termine, y que se reintente si falla.
     check:
       like:
         target: job/<app>
@@ -25,8 +25,8 @@ goals:
           status: { conditions: [{ type: Complete, status: "True" }] }
       stableFor: 1s
   stopped:
-    en: What kept starting it is gone.
-    es: Lo que la arrancaba una y otra vez ya no existe.
+    en: Whatever keeps starting the import is gone.
+    es: Que desaparezca lo que arranca la importación una y otra vez.
     check: { objects: { kind: deployments, count: 0 }, stableFor: 1s }
 hints:
   - en: A Deployment restarts a program that exits, also after a success. Read its image with `kubectl describe`.

@@ -14,8 +14,8 @@ text:
   es: La imagen `shop/cleanup:1.0` borra los carritos viejos y después termina. Haz que un CronJob llamado `<task>` la ejecute cada día a las <hour>:<minute>.
 goals:
   scheduled:
-    en: The CronJob `<task>` runs that image daily at <hour>:<minute>.
-    es: El CronJob `<task>` ejecuta esa imagen a diario a las <hour>:<minute>.
+    en: The CronJob `<task>` runs `shop/cleanup:1.0` daily at <hour>:<minute>.
+    es: Que `<task>` ejecute `shop/cleanup:1.0` a diario a las <hour>:<minute>.
     check:
       like:
         target: cronjob/<task>

@@ -30,7 +30,7 @@ text:
 goals:
   cleaned:
     en: The pod and both claims are gone. Only the volume of `<kept>` is left.
-    es: El pod y los dos claims ya no existen. Solo queda el volumen de `<kept>`.
+    es: Borrar el pod y los dos claims, y que solo quede el volumen de `<kept>`.
     check:
       object: { target: pvc/<kept>, path: metadata.name, equals: <none> }
       and:

@@ -38,7 +38,7 @@ text:
 goals:
   restored:
     en: "`client` gets the old page from `<app>` again."
-    es: "`client` vuelve a recibir de `<app>` la página de antes."
+    es: Que `client` vuelva a recibir de `<app>` la página de antes.
     check: { reach: { from: pod/client, to: "http://<app>/", says: <page> }, stableFor: 1s }
 hints:
   - en: Look at the `STATUS` of the claim and of the volume. A claim is bound only to a volume that is free.

@@ -14,7 +14,7 @@ text:
 goals:
   chain:
     en: "`/opt/answer` holds the name of the chain for port <port> of the Service `<app>`."
-    es: "`/opt/answer` contiene el nombre de la cadena del puerto <port> del Service `<app>`."
+    es: Que `/opt/answer` contenga el nombre de la cadena del puerto <port> del Service `<app>`.
     check:
       succeeds: >-
         [ "$(xargs < /opt/answer)" = "$(ssh node-1 iptables-save -t nat | grep 'KUBE-SERVICES.*--dport <port> ' | grep -o 'KUBE-SVC-.*')" ] && [ -s /opt/answer ]

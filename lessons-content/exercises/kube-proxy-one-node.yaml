@@ -20,7 +20,7 @@ text:
 goals:
   reached:
     en: "`client`, on `node-1`, gets an answer from the cluster IP of `<app>`."
-    es: "`client`, en `node-1`, recibe respuesta de la cluster IP de `<app>`."
+    es: Que `client`, en `node-1`, reciba respuesta de la cluster IP de `<app>`.
     check:
       reach: { from: pod/client, to: "http://<app>/" }
       and:

@@ -17,11 +17,11 @@ text:
 goals:
   joined:
     en: "`node-1` is a Ready node."
-    es: "`node-1` es un nodo Ready."
+    es: Que `node-1` sea un nodo listo.
     check: { like: { target: node/node-1, ready: true }, stableFor: 1s }
   serving:
-    en: "`<app>` runs there, and `cp-1` gets an answer from its Service, at `10.96.0.<host>`."
-    es: "`<app>` corre allí, y `cp-1` recibe respuesta de su Service, en `10.96.0.<host>`."
+    en: "`<app>` runs on `node-1`, and `cp-1` gets an answer from its Service, at `10.96.0.<host>`."
+    es: Que `<app>` corra en `node-1` y `cp-1` reciba respuesta de su Service, en `10.96.0.<host>`.
     check:
       reach: { from: cp-1, to: "http://10.96.0.<host>/" }
       and: [{ objects: { kind: pods, selector: app=<app>, where: { spec: { nodeName: cp-1 } }, count: 0 } }]

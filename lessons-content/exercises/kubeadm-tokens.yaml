@@ -14,14 +14,14 @@ text:
   es: El bootstrap token con la descripción `wiki` se publicó por error. El control plane es `cp-1`. Allí, `kubeadm token list` y `kubeadm token delete` gestionan los tokens.
 goals:
   revoked:
-    en: That token no longer exists, and that of the `autoscaler` still does.
-    es: Ese token ya no existe, y el del `autoscaler` sí.
+    en: The token `wiki` is gone, and that of the `autoscaler` still exists.
+    es: Borrar el token `wiki`, y conservar el del `autoscaler`.
     check:
       succeeds: kubectl -n kube-system get secrets > /tmp/tokens && grep -q <kept> /tmp/tokens && ! grep -q <leaked> /tmp/tokens
       stableFor: 1s
   command:
     en: "`/opt/join` on `laptop` holds a whole join command, with a new token."
-    es: "`/opt/join`, en `laptop`, contiene un comando de unión completo, con un token nuevo."
+    es: Un comando de unión completo, con un token nuevo, en `/opt/join` de `laptop`.
     check:
       succeeds: >-
         grep -q 'kubeadm join .*:6443' /opt/join && grep -q sha256 /opt/join && ! grep -qE '<leaked>|<kept>' /opt/join &&

@@ -11,7 +11,7 @@ text:
 goals:
   limited:
     en: "`node-1` is Ready, and reports a capacity of <count> pods."
-    es: "`node-1` está Ready e informa de una capacidad de <count> pods."
+    es: Que `node-1` esté listo e informe de una capacidad de <count> pods.
     check: { like: { target: node/node-1, ready: true, has: { status: { capacity: { pods: "<count>" } } } }, stableFor: 1s }
 hints:
   - { en: "On `node-1`, the kubelet keeps its files in `/var/lib/kubelet`.", es: "En `node-1`, el kubelet guarda sus archivos en `/var/lib/kubelet`." }

@@ -14,7 +14,7 @@ text:
 goals:
   ready:
     en: "`node-1` is Ready, and no less secure than `cp-1`."
-    es: "`node-1` está Ready, y no es menos seguro que `cp-1`."
+    es: "`node-1` listo, y no menos seguro que `cp-1`."
     check:
       like: { target: node/node-1, ready: true }
       and:

@@ -13,7 +13,7 @@ text:
 goals:
   restarted:
     en: "`<app>` is Ready with a new container, in its first sandbox."
-    es: "`<app>` está Ready con un contenedor nuevo, en su primer sandbox."
+    es: "`<app>` listo con un contenedor nuevo, en su primer sandbox."
     check:
       like: { target: pod/<app>, ready: true }
       and:

@@ -13,7 +13,7 @@ text:
 goals:
   running:
     en: "`<app>` is Ready on its node."
-    es: "`<app>` está Ready en su nodo."
+    es: "`<app>` listo en su nodo."
     check:
       like: { target: pod/<app>, ready: true, has: { spec: { nodeName: node-1 } } }
       stableFor: 1s

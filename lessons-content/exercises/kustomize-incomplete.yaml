@@ -26,7 +26,7 @@ text:
 goals:
   served:
     en: "`client` gets an answer from `<app>`, and the kustomization builds every object needed."
-    es: "`client` recibe respuesta de `<app>`, y la kustomization genera todos los objetos necesarios."
+    es: Que `client` reciba respuesta de `<app>` y la kustomization genere todos los objetos necesarios.
     check:
       reach: { from: pod/client, to: "http://<app>/" }
       and:

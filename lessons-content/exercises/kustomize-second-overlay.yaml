@@ -27,7 +27,7 @@ text:
 goals:
   written:
     en: "`<app>/prod` builds the Deployment `prod-<app>`, with <count> replicas of `nginx:<tag>`."
-    es: "`<app>/prod` genera el Deployment `prod-<app>`, con <count> réplicas de `nginx:<tag>`."
+    es: Que `<app>/prod` genere el Deployment `prod-<app>`, con <count> réplicas de `nginx:<tag>`.
     check:
       file: { host: laptop, path: /root/<app>/prod/kustomization.yaml, has: resources }
       and:
@@ -40,8 +40,8 @@ goals:
             grep -qx 'test-<app> 1 nginx:1.28'
       stableFor: 1s
   applied:
-    en: That Deployment runs in the cluster.
-    es: Ese Deployment corre en el clúster.
+    en: The Deployment `prod-<app>` runs in the cluster.
+    es: Que el Deployment `prod-<app>` corra en el clúster.
     check:
       like: { target: deployment/prod-<app>, ready: true, has: { spec: { replicas: <count>, template: { spec: { containers: [{ image: "nginx:<tag>" }] } } } } }
       stableFor: 1s

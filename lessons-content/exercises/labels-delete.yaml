@@ -14,8 +14,8 @@ text:
   es: Aquí cada pod tiene los labels `team` y `env`. El equipo `<team>` ya no necesita sus pods del entorno `<env>`. Bórralos. Una tarea nocturna borrará los nuevos, así que escribe su selector en `selector.txt`, como lo pondrías tras `-l`.
 goals:
   cleaned:
-    en: Those pods are gone, and all others still run.
-    es: Esos pods ya no existen, y los demás siguen corriendo.
+    en: The pods of `<team>` in `<env>` are gone, and all others still run.
+    es: Borrar los pods de `<team>` en `<env>`, y solo esos.
     check:
       succeeds: test -z "$(kubectl get pods -l team=<team>,env=<env> -o name)"
       and:
@@ -26,7 +26,7 @@ goals:
       stableFor: 1s
   selected:
     en: The selector in `selector.txt` would find such pods, and no others.
-    es: El selector de `selector.txt` encontraría pods como esos, y ningún otro.
+    es: Un selector en `selector.txt` que encuentre solo pods como esos.
     check:
       file: { host: laptop, path: /root/selector.txt }
       and:

@@ -14,8 +14,8 @@ text:
   es: El label `team` dice de quién es un pod. El equipo `<team>` entrega todos sus pods al equipo `<owner>`. Actualiza los labels.
 goals:
   moved:
-    en: Those pods have `team=<owner>`. All other labels stay as they are.
-    es: Esos pods tienen `team=<owner>`. Los demás labels no cambian.
+    en: The pods of `<team>` have `team=<owner>`, and no other label changes.
+    es: "`team=<owner>` en los pods de `<team>`, sin cambiar otras etiquetas."
     check:
       objects: { kind: pods, selector: team=<owner>, count: 2 }
       and:

@@ -15,8 +15,8 @@ text:
   es: Un script de respaldo elige sus pods con el selector `team=<team>,env=prod`. Debería encontrar los tres pods de producción, pero solo encuentra dos. Arréglalo.
 goals:
   found:
-    en: The selector finds those three pods, and not the test pod.
-    es: El selector encuentra esos tres pods, y no el de pruebas.
+    en: The selector finds the three production pods, and not the test pod.
+    es: Que el selector encuentre los tres pods de producción, y solo esos.
     check:
       like: { target: pod/<app>, has: { metadata: { labels: { team: <team>, env: prod } } } }
       and:

@@ -16,7 +16,7 @@ text:
 goals:
   removed:
     en: All pods still run, and only those with `env=prod` have `<key>`.
-    es: Todos los pods siguen corriendo, y solo los de `env=prod` tienen `<key>`.
+    es: Que solo los pods con `env=prod` tengan `<key>`, y todos sigan en marcha.
     check:
       objects: { kind: pods, selector: <key>, count: 2 }
       and:

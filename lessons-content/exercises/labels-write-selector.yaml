@@ -16,8 +16,8 @@ text:
   es: Un script necesita un selector para los pods `<first>` y `<second>`. Dedúcelo y escríbelo en `selector.txt` tal como lo pondrías después de `-l`.
 goals:
   selects:
-    en: The selector finds these two pods, and neither of the other two.
-    es: El selector encuentra estos dos pods, y ninguno de los otros dos.
+    en: The selector finds `<first>` and `<second>`, and no other pod.
+    es: Un selector que encuentre `<first>` y `<second>`, y ningún otro pod.
     check:
       file: { host: laptop, path: /root/selector.txt }
       and:

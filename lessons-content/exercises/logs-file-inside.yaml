@@ -16,7 +16,7 @@ text:
 goals:
   started:
     en: The pod `<worker>` runs `nginx:1.27`, with the current code in `CODE`.
-    es: El pod `<worker>` ejecuta `nginx:1.27`, con el código actual en `CODE`.
+    es: El pod `<worker>` en marcha con `nginx:1.27` y el código actual en `CODE`.
     check:
       like: { target: pod/<worker>, ready: true, has: { spec: { containers: [{ image: "nginx:1.27", env: [{ name: CODE, value: "<code>" }] }] } } }
       stableFor: 1s

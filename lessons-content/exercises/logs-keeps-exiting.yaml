@@ -16,7 +16,7 @@ text:
 goals:
   up:
     en: The pod `<app>` runs its program and stays up.
-    es: El pod `<app>` ejecuta su programa y no se cae.
+    es: Que el pod `<app>` ejecute su programa y no se caiga.
     check:
       like: { target: pod/<app>, ready: true, has: { spec: { containers: [{ image: "shop/<app>:<tag>", command: null }] } } }
       and: [{ log: { pods: default/<app>, has: started } }]

@@ -14,8 +14,8 @@ text:
   es: El programa del pod `<app>` se cayó una vez, por un pedido defectuoso, y ya corre de nuevo. Averigua el número de ese pedido y escríbelo en `answer.txt`, en tu laptop.
 goals:
   found:
-    en: "`answer.txt` holds the number of that order, and nothing else."
-    es: "`answer.txt` contiene el número de ese pedido, y nada más."
+    en: "`answer.txt` holds the number of the bad order, and nothing else."
+    es: El número del pedido defectuoso, y nada más, en `answer.txt`.
     check: { answer: { path: /root/answer.txt, is: "<order>" }, stableFor: 1s }
 hints:
   - en: "`kubectl logs` shows the container that runs now. The one that crashed had its own log."

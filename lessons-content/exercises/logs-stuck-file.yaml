@@ -16,7 +16,7 @@ text:
 goals:
   removed:
     en: The bad file is gone, and all other orders are still there.
-    es: El archivo malo ya no está, y los demás pedidos siguen ahí.
+    es: Borrar el archivo defectuoso, y conservar los demás pedidos.
     check:
       succeeds: kubectl exec <app> -- sh -c 'cd /tmp/queue && test ! -e <bad> && cat <first> <second> <third> <fourth> <fifth>'
       stableFor: 1s

@@ -23,7 +23,7 @@ text:
 goals:
   finished:
     en: The program prints `import finished`.
-    es: El programa escribe `import finished`.
+    es: Que el programa escriba `import finished`.
     check: { log: { pods: default/<app>, has: import finished }, stableFor: 1s }
 hints:
   - en: "`kubectl logs` shows what a program has printed."

@@ -15,8 +15,8 @@ text:
   es: Aquí un Deployment pide más pods de los que caben. Encuéntralo y haz que pida justo los que tiene Ready ahora.
 goals:
   fits:
-    en: It asks only for its Ready pods. Nothing else changes.
-    es: Solo pide los pods que tiene Ready. Nada más cambia.
+    en: The Deployment asks only for its Ready pods, and nothing else changes.
+    es: Que el Deployment pida solo sus pods listos, sin cambiar nada más.
     check:
       like: { target: deployment/<app>, ready: true, has: { spec: { replicas: <fit> } } }
       and: [{ like: { target: deployment/<other>, has: { spec: { replicas: 1 } } } }]

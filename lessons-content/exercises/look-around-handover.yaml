@@ -14,12 +14,12 @@ text:
   es: El Deployment nuevo, `<app>`, sustituye al único otro que hay aquí. Dale tantos pods como tiene el viejo. Después apaga el viejo, pero consérvalo por si vuelve a hacer falta.
 goals:
   started:
-    en: "`<app>` has as many Ready pods as the old one had."
-    es: "`<app>` tiene tantos pods Ready como tenía el viejo."
+    en: "`<app>` has as many Ready pods as the old Deployment had."
+    es: Que `<app>` tenga tantos pods listos como tenía el Deployment viejo.
     check: { like: { target: deployment/<app>, ready: true, has: { spec: { replicas: <count> } } }, stableFor: 1s }
   stopped:
     en: The old Deployment still exists, and asks for no pods.
-    es: El Deployment viejo sigue existiendo, y no pide ningún pod.
+    es: Que el Deployment viejo siga existiendo y no pida ningún pod.
     check: { object: { target: deployment/<old>, path: spec.replicas, equals: "0" }, stableFor: 1s }
 hints:
   - en: Without a name, `kubectl get` lists all Deployments. Read the number before you change it.

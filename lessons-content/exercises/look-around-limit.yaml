@@ -15,8 +15,8 @@ text:
   es: Para ahorrar, ningún Deployment de aquí puede tener más de <limit> pods. Baja hasta ese límite los que tengan más.
 goals:
   limited:
-    en: Those that had more have <limit> Ready pods. No other changes.
-    es: Los que tenían más tienen <limit> pods Ready. Ningún otro cambia.
+    en: Deployments that had more have <limit> Ready pods, and no other changes.
+    es: <limit> pods listos en los Deployments que tenían más, y el resto igual.
     check:
       like: { target: deployment/<first>, ready: true, has: { spec: { replicas: <limit> } } }
       and:

@@ -14,7 +14,7 @@ text:
 goals:
   same:
     en: "`<app>` has as many Ready pods as `<other>`, which stays as it is."
-    es: "`<app>` tiene tantos pods Ready como `<other>`, que no cambia."
+    es: Que `<app>` tenga tantos pods listos como `<other>`, sin cambiar este.
     check:
       like: { target: deployment/<app>, ready: true, has: { spec: { replicas: <wanted> } } }
       and: [{ like: { target: deployment/<other>, has: { spec: { replicas: <wanted> } } } }]

@@ -12,8 +12,8 @@ text:
   es: Los Deployments `<first>`, `<second>` y `<third>` sirven un sitio web cada uno. Uno de los sitios está caído. Encuéntralo y recupéralo con <count> pods.
 goals:
   back:
-    en: That Deployment has <count> Ready pods. The others stay as they are.
-    es: Ese Deployment tiene <count> pods Ready. Los demás no cambian.
+    en: The Deployment that is down gets <count> Ready pods, and no other changes.
+    es: <count> pods listos en el Deployment caído, sin cambiar los demás.
     check:
       like: { target: deployment/<down>, ready: true, has: { spec: { replicas: <count> } } }
       and:

@@ -27,7 +27,7 @@ text:
 goals:
   changed:
     en: The pod runs with `<key>=<value>`, as its file describes it.
-    es: El pod corre con `<key>=<value>`, tal como lo describe su archivo.
+    es: Que el pod corra con `<key>=<value>`, y su archivo diga lo mismo.
     check:
       like: { target: pod/<app>, ready: true, has: { spec: { containers: [{ image: "nginx:1.27", env: [{ name: <key>, value: <value> }] }] } } }
       and:

@@ -22,7 +22,7 @@ text:
 goals:
   running:
     en: The pod `<app>` runs in `<folder>`, as its file describes it.
-    es: El pod `<app>` corre en `<folder>`, tal como lo describe su archivo.
+    es: Que el pod `<app>` corra en `<folder>`, y su archivo diga lo mismo.
     check:
       like: { target: pod/<app>, ready: true, has: { spec: { containers: [{ image: "nginx:1.27", workingDir: <folder> }] } } }
       and: [{ manifest: { path: /root/<app>.yaml, target: pod/<app>, applied: true, has: { spec: { containers: [{ workingDir: <folder> }] } } } }]

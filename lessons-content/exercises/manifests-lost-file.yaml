@@ -12,8 +12,8 @@ text:
   es: Alguien arrancó el pod `<app>` a mano, y nadie recuerda el comando. Escribe el manifiesto `<app>.yaml`, para poder crear el pod de nuevo si se pierde.
 goals:
   written:
-    en: "`<app>.yaml` describes that pod, with its image and its variable."
-    es: "`<app>.yaml` describe ese pod, con su imagen y su variable."
+    en: "`<app>.yaml` describes the pod `<app>`, with its image and its variable."
+    es: Que `<app>.yaml` describa el pod `<app>`, con su imagen y su variable.
     check:
       manifest: { path: /root/<app>.yaml, target: pod/<app>, has: { spec: { containers: [{ image: "<image>", env: [{ name: <key>, value: <value> }] }] } } }
       stableFor: 1s

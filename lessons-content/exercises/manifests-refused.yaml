@@ -23,7 +23,7 @@ text:
 goals:
   running:
     en: The pod `<app>` runs `nginx:1.27`, as its corrected file describes it.
-    es: El pod `<app>` ejecuta `nginx:1.27`, tal como lo describe su archivo corregido.
+    es: Que el pod `<app>` ejecute `nginx:1.27`, y su archivo corregido diga lo mismo.
     check:
       like: { target: pod/<app>, ready: true, has: { spec: { containers: [{ image: "nginx:1.27" }] } } }
       and: [{ manifest: { path: /root/<app>.yaml, target: pod/<app>, applied: true } }]

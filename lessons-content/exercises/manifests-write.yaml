@@ -10,14 +10,14 @@ text:
   es: Describe el pod `<app>`, con la imagen `<image>`, en el archivo `<app>.yaml`. Después crea el pod a partir de ese archivo.
 goals:
   written:
-    en: "`<app>.yaml` is a valid manifest of that pod."
-    es: "`<app>.yaml` es un manifiesto válido de ese pod."
+    en: "`<app>.yaml` is a valid manifest of the pod `<app>`."
+    es: Un manifiesto válido del pod `<app>` en `<app>.yaml`.
     check:
       manifest: { path: /root/<app>.yaml, target: pod/<app>, has: { spec: { containers: [{ image: "<image>" }] } } }
       stableFor: 1s
   running:
-    en: The pod `<app>` runs `<image>`, as that file describes it.
-    es: El pod `<app>` ejecuta `<image>`, tal como lo describe ese archivo.
+    en: The pod `<app>` runs `<image>`, as `<app>.yaml` describes it.
+    es: Que el pod `<app>` ejecute `<image>`, según `<app>.yaml`.
     check:
       like: { target: pod/<app>, ready: true, has: { spec: { containers: [{ image: "<image>" }] } } }
       and: [{ manifest: { path: /root/<app>.yaml, target: pod/<app>, applied: true } }]

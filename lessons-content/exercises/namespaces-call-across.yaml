@@ -40,8 +40,8 @@ text:
   es: El Deployment `<app>`, de `<app>.yaml`, llama al Service `<service>` cada pocos segundos. Desde que otro equipo se hizo cargo de ese Service, las llamadas fallan. Arréglalas sin mover ninguno de los dos.
 goals:
   answered:
-    en: "`<app>` calls that Service by name, and logs its answer."
-    es: "`<app>` llama a ese Service por su nombre, y su log tiene la respuesta."
+    en: "`<app>` calls `<service>` by name, and logs its answer."
+    es: Que `<app>` llame a `<service>` por nombre y registre la respuesta.
     check:
       log: { pods: default/<app>-, has: orders are waiting }
       and:

@@ -16,8 +16,8 @@ text:
   es: Cada namespace cuyo nombre empieza por `test-` se creó para una prueba. Una prueba ha terminado si su namespace no tiene ningún Deployment. Borra esos namespaces, con lo que quede en ellos.
 goals:
   tidy:
-    en: Those namespaces are gone. The other tests keep their Deployments.
-    es: Esos namespaces ya no existen. Las otras pruebas conservan sus Deployments.
+    en: Finished tests lose their namespaces; the rest keep their Deployments.
+    es: Borrar los namespaces de las pruebas terminadas, y que las otras conserven sus Deployments.
     check:
       objects: { kind: namespaces, namespace: "", where: { metadata: { name: { $has: test- } } }, names: [test-<busy>, test-<asleep>] }
       and:

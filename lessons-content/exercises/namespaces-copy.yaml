@@ -31,7 +31,7 @@ text:
 goals:
   copied:
     en: "`<app>` runs in `<team>`, and still in `default`."
-    es: "`<app>` corre en `<team>`, y sigue corriendo en `default`."
+    es: Que `<app>` corra en `<team>` y siga corriendo en `default`.
     check:
       like: { target: deployment/<team>/<app>, ready: true, has: { spec: { template: { spec: { containers: [{ image: "nginx:1.27" }] } } } } }
       and: [{ like: { target: deployment/<app>, ready: true } }]

@@ -16,8 +16,8 @@ text:
   es: El Deployment `<app>` necesita <count> pods. Corre en algún lugar de este clúster, pero nadie recuerda en qué namespace.
 goals:
   scaled:
-    en: That Deployment has <count> Ready pods.
-    es: Ese Deployment tiene <count> pods Ready.
+    en: The Deployment `<app>` has <count> Ready pods.
+    es: Que el Deployment `<app>` tenga <count> pods listos.
     check:
       like: { target: deployment/<here>/<app>, ready: true, has: { spec: { replicas: <count> } } }
       stableFor: 1s

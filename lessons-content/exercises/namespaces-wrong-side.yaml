@@ -38,8 +38,8 @@ text:
   es: El pod del Deployment `<app>`, en el namespace `<team>`, no arranca. Un colega asegura que creó su ConfigMap. Pon el pod en marcha con los ajustes que él eligió.
 goals:
   running:
-    en: "`<app>` runs in `<team>`, with those settings from a ConfigMap."
-    es: "`<app>` corre en `<team>`, con esos ajustes de un ConfigMap."
+    en: "`<app>` runs in `<team>`, with your colleague's settings from a ConfigMap."
+    es: "`<app>` en marcha en `<team>`, con esos ajustes, de un ConfigMap."
     check:
       like: { target: deployment/<team>/<app>, ready: true, has: { spec: { template: { spec: { containers: { $has: configMap, $not: [{ env: [{ value: <value> }] }] } } } } } }
       and:

@@ -34,7 +34,7 @@ text:
 goals:
   isolated:
     en: No pod can reach `<app>`, and the pod `client` still reaches `<other>`.
-    es: Ningún pod puede llegar a `<app>`, y el pod `client` sigue llegando a `<other>`.
+    es: Que ningún pod llegue a `<app>`, y el pod `client` siga llegando a `<other>`.
     check:
       reach: { from: pod/client, to: "http://<app>/", status: 0 }
       and:

@@ -20,7 +20,7 @@ text:
 goals:
   reached:
     en: "`<caller>` reaches `<app>`, which the same policies still protect."
-    es: "`<caller>` llega a `<app>`, que sigue protegido por las mismas políticas."
+    es: Que `<caller>` llegue a `<app>`, protegido por las mismas políticas.
     check:
       reach: { from: pod/<caller>, to: "http://<app>/", says: <page> }
       and:

@@ -23,7 +23,7 @@ text:
 goals:
   limited:
     en: "`<friend>` reaches `<app>`, `<stranger>` does not, and three policies remain."
-    es: "`<friend>` llega a `<app>`, `<stranger>` no, y quedan tres políticas."
+    es: Que `<friend>` llegue a `<app>`, `<stranger>` no, y queden 3 políticas.
     check:
       reach: { from: pod/<stranger>, to: "http://<app>/", status: 0 }
       and:

@@ -20,7 +20,7 @@ text:
 goals:
   limited:
     en: "`<friend>` reaches `<app>`. The other pods still run, and do not reach it."
-    es: "`<friend>` llega a `<app>`. Los demás pods siguen en marcha, pero no llegan."
+    es: Que `<friend>` llegue a `<app>`, y los demás pods sigan en marcha sin llegar.
     check:
       reach: { from: pod/<stranger>, to: "http://<app>/", status: 0 }
       and:

@@ -32,7 +32,7 @@ text:
 goals:
   limited:
     en: The pods `<first>` and `<second>` reach `<app>`, and the pod `<stranger>` does not.
-    es: Los pods `<first>` y `<second>` llegan a `<app>`, y el pod `<stranger>` no.
+    es: Que `<first>` y `<second>` lleguen a `<app>`, y el pod `<stranger>` no.
     check:
       reach: { from: pod/<stranger>, to: "http://<app>/", status: 0 }
       and:

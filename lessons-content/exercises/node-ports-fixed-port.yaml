@@ -14,7 +14,7 @@ text:
 goals:
   reached:
     en: Both nodes answer on port <nodePort>, and `client` still reaches `<app>:<port>`.
-    es: Los dos nodos responden en el puerto <nodePort>, y `client` sigue llegando a `<app>:<port>`.
+    es: Que los dos nodos respondan en el puerto <nodePort> y `client` siga llegando a `<app>:<port>`.
     check:
       reach: { from: laptop, to: "http://node-1:<nodePort>/", says: <page> }
       and:

@@ -18,14 +18,14 @@ text:
 goals:
   reached:
     en: "`node-1:<nodePort>` shows the page of `<app>`."
-    es: "`node-1:<nodePort>` muestra la página de `<app>`."
+    es: Que `node-1:<nodePort>` muestre la página de `<app>`.
     check:
       like: { target: service/<app>, has: { spec: { ports: [{ nodePort: <nodePort> }] } } }
       and: [{ reach: { from: laptop, to: "http://node-1:<nodePort>/", says: page of <app> } }]
       stableFor: 1s
   moved:
     en: "`node-1:<spare>` shows the test page."
-    es: "`node-1:<spare>` muestra la página de pruebas."
+    es: Que `node-1:<spare>` muestre la página de pruebas.
     check: { reach: { from: laptop, to: "http://node-1:<spare>/", says: test page }, stableFor: 1s }
 hints:
   - en: A node port belongs to one Service in the whole cluster. `kubectl get services -A` shows which.

@@ -18,7 +18,7 @@ text:
 goals:
   bound:
     en: The claim `<claim>` is Bound to `<volume>`.
-    es: El claim `<claim>` está enlazado (Bound) a `<volume>`.
+    es: El claim `<claim>` enlazado (`Bound`) a `<volume>`.
     check:
       like: { target: pvc/<claim>, has: { spec: { volumeName: <volume>, storageClassName: <class> }, status: { phase: Bound } } }
       and:

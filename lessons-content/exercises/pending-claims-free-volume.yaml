@@ -36,7 +36,7 @@ text:
 goals:
   running:
     en: The pod `<app>` runs with its claim.
-    es: El pod `<app>` corre con su claim.
+    es: Que el pod `<app>` corra con su claim.
     check:
       like: { target: pod/<app>, ready: true, has: { spec: { volumes: [{ persistentVolumeClaim: { claimName: <claim> } }] } } }
       and: [{ like: { target: pvc/<claim>, has: { spec: { storageClassName: <class>, accessModes: [ReadWriteOnce], resources: { requests: { storage: <size>Gi } } }, status: { phase: Bound } } } }]

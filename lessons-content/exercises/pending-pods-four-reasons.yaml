@@ -20,14 +20,14 @@ text:
 goals:
   short:
     en: The pod for which no node has enough `<resource>` has the label `cause=<resource>`.
-    es: El pod para el que ningún nodo tiene bastante `<resource>` lleva el label `cause=<resource>`.
+    es: La etiqueta `cause=<resource>` en el pod para el que ningún nodo tiene bastante `<resource>`.
     check:
       succeeds: kubectl get pods -l cause=<resource> -o name | xargs | grep -qx pod/<short>
       and: [{ objects: { kind: pods, selector: "cause,cause notin (<resource>,scheduler)", count: 0 } }]
       stableFor: 1s
   ignored:
     en: The pod that no scheduler has looked at has the label `cause=scheduler`.
-    es: El pod que ningún scheduler ha mirado lleva el label `cause=scheduler`.
+    es: La etiqueta `cause=scheduler` en el pod que ningún scheduler ha mirado.
     check: { succeeds: kubectl get pods -l cause=scheduler -o name | xargs | grep -qx pod/<ignored>, stableFor: 1s }
 hints:
   - en: When the scheduler finds no node for a pod, it says why in an event. `kubectl get events` shows them all.

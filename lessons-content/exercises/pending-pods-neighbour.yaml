@@ -23,8 +23,8 @@ text:
   es: El pod del Deployment `<app>` está Pending, y de verdad necesita lo que pide. Las demás aplicaciones necesitan `100m` de CPU y `128Mi` cada una. No cambies los nodos.
 goals:
   running:
-    en: "`<app>` runs with its requests, and the others with exactly what they need."
-    es: "`<app>` corre con sus requests, y las demás, con justo lo que necesitan."
+    en: "`<app>` runs with its requests, and the other applications with exactly what they need."
+    es: Que `<app>` corra con sus requests, y las demás aplicaciones, con justo lo que necesitan.
     check:
       like: { target: deployment/<app>, ready: true, has: { spec: { template: { spec: { containers: [{ resources: { requests: { cpu: 1500m, memory: 3Gi } } }] } } } } }
       and:

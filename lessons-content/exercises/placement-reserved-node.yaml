@@ -16,7 +16,7 @@ text:
 goals:
   placed:
     en: The scheduler puts both pods of `<app>` on `node-1`, and the node stays reserved.
-    es: El scheduler pone los dos pods de `<app>` en `node-1`, y el nodo sigue reservado.
+    es: Que el scheduler ponga los dos pods de `<app>` en `node-1` y el nodo siga reservado.
     check:
       like: { target: deployment/<app>, ready: true, has: { spec: { template: { spec: { nodeName: null } } } } }
       and:

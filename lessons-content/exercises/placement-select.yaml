@@ -13,14 +13,14 @@ text:
 goals:
   labelled:
     en: Only `<node>` has the label `<key>=<value>`.
-    es: Solo `<node>` tiene el label `<key>=<value>`.
+    es: Que solo `<node>` tenga la etiqueta `<key>=<value>`.
     check:
       like: { target: node/<node>, has: { metadata: { labels: { <key>: <value> } } } }
       and: [{ objects: { kind: nodes, namespace: "", selector: <key>=<value>, names: [<node>] } }]
       stableFor: 1s
   placed:
-    en: The <count> pods of `<app>` require that label, and run there.
-    es: Los <count> pods de `<app>` exigen ese label y corren allí.
+    en: The <count> pods of `<app>` require `<key>=<value>`, and run on `<node>`.
+    es: Que los <count> pods de `<app>` exijan `<key>=<value>` y corran en `<node>`.
     check:
       like:
         target: deployment/<app>

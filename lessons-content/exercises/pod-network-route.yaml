@@ -16,7 +16,7 @@ text:
 goals:
   routed:
     en: "`<node>` has a route to the whole pod range of `<other>`, and `client` reaches the pod `<app>`."
-    es: "`<node>` tiene una ruta a todo el rango de pods de `<other>`, y `client` alcanza el pod `<app>`."
+    es: Que `<node>` tenga una ruta a todo el rango de pods de `<other>` y `client` llegue al pod `<app>`.
     check:
       succeeds: >-
         ssh <node> ip route | grep -qF "$(kubectl get node <other> -o jsonpath='{.spec.podCIDR}')" &&

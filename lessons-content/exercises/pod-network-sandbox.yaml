@@ -15,7 +15,7 @@ text:
 goals:
   started:
     en: Both pods are Ready on `node-1`, each with its own address.
-    es: Los dos pods están Ready en `node-1`, cada uno con su propia dirección.
+    es: Los dos pods listos en `node-1`, cada uno con su propia dirección.
     check:
       podsReady: { selector: app=<app>, count: 2, of: deployment/<app> }
       and:

@@ -13,7 +13,7 @@ text:
 goals:
   complete:
     en: All five pods run `<image>`, and those that were left are untouched.
-    es: Los cinco pods ejecutan `<image>`, y los que quedaban siguen intactos.
+    es: Que los cinco pods ejecuten `<image>`, sin tocar los que quedaban.
     check:
       objects:
         kind: pods

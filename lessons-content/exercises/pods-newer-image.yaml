@@ -13,7 +13,7 @@ text:
 goals:
   updated:
     en: There is one pod. It has the same name as before, and runs `<image>`.
-    es: Hay un solo pod. Se llama igual que antes y ejecuta `<image>`.
+    es: Un solo pod, con el nombre de antes, que ejecute `<image>`.
     check:
       objects: { kind: pods, where: { metadata: { name: <app> }, spec: { containers: [{ image: "<image>" }] }, status: { containerStatuses: [{ ready: true }] } }, count: 1 }
       and: [{ objects: { kind: pods, count: 1 } }]

@@ -14,7 +14,7 @@ text:
 goals:
   running:
     en: All three pods run `nginx:1.27`.
-    es: Los tres pods ejecutan `nginx:1.27`.
+    es: Que los tres pods ejecuten `nginx:1.27`.
     check:
       like: { target: pod/<app>, ready: true, has: { spec: { containers: [{ image: "nginx:1.27" }] } } }
       and:

@@ -15,7 +15,7 @@ text:
 goals:
   removed:
     en: The pods that have crashed are gone, and the others are untouched.
-    es: Los pods que se cayeron ya no existen, y los demás siguen intactos.
+    es: Borrar los pods que se cayeron, sin tocar los demás.
     check:
       objects: { kind: pods, where: { metadata: { name: { $any: [<second>, <fifth>] } } }, count: 0 }
       # A pod that was deleted and started again lacks the annotation.

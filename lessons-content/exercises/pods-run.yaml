@@ -12,11 +12,11 @@ text:
 goals:
   started:
     en: The pod `<app>` runs the image `<image>`.
-    es: El pod `<app>` ejecuta la imagen `<image>`.
+    es: Un pod `<app>` que ejecute la imagen `<image>`.
     check: { like: { target: pod/<app>, ready: true, has: { spec: { containers: [{ image: "<image>" }] } } }, stableFor: 1s }
   removed:
     en: The pod `<old>` is gone.
-    es: El pod `<old>` ya no existe.
+    es: Que desaparezca el pod `<old>`.
     check: { containers: { pods: default/<old>, count: 0 }, stableFor: 1s }
 hints:
   - en: kubectl has `run` to start a pod, and `delete` to remove one.

@@ -37,7 +37,7 @@ text:
 goals:
   probed:
     en: The pod runs, and its container is restarted when its health check fails.
-    es: El pod corre, y su contenedor se reinicia si falla su comprobación de salud.
+    es: Que el pod corra y su contenedor se reinicie si falla su comprobación de salud.
     check:
       like:
         target: deployment/<app>

@@ -42,7 +42,7 @@ text:
 goals:
   ready:
     en: The pod is Ready, and Kubernetes still checks it over HTTP.
-    es: El pod está Ready, y Kubernetes lo sigue comprobando por HTTP.
+    es: Que el pod esté listo y Kubernetes lo siga comprobando por HTTP.
     check:
       like: { target: deployment/<app>, ready: true, has: { spec: { template: { spec: { containers: [{ image: "shop/<app>:1.0", readinessProbe: { httpGet: {} } }] } } } } }
       stableFor: 1s

@@ -36,7 +36,7 @@ text:
 goals:
   probed:
     en: The pod of `<app>` is Ready, and only while `<path>` answers.
-    es: El pod de `<app>` está Ready, y solo mientras `<path>` responde.
+    es: Que el pod de `<app>` esté listo, y solo mientras `<path>` responda.
     check:
       like: { target: deployment/<app>, ready: true, has: { spec: { template: { spec: { containers: [{ readinessProbe: { $has: <path> } }] } } } } }
       and:

@@ -47,7 +47,7 @@ text:
 goals:
   ready:
     en: The pod is Ready, and Kubernetes still makes both of its checks.
-    es: El pod está Ready, y Kubernetes le sigue haciendo las dos comprobaciones.
+    es: El pod listo, sin perder ninguna de sus dos comprobaciones.
     check:
       like:
         target: deployment/<app>

@@ -41,8 +41,8 @@ text:
   es: Kubernetes pregunta al Deployment `<app>`, de `<app>.yaml`, si llega a su base de datos. Cada noche la base de datos falta un rato, y el contenedor se reinicia en vano. Cambia lo que pasa entonces.
 goals:
   spared:
-    en: The pod is Ready. If the check fails, it gets no requests, and no restart.
-    es: El pod está Ready. Si la comprobación falla, no recibe peticiones ni se reinicia.
+    en: The pod is Ready, and a failed check stops its requests but causes no restart.
+    es: El pod listo, y que una comprobación fallida lo deje sin peticiones, pero no lo reinicie.
     check:
       like:
         target: deployment/<app>

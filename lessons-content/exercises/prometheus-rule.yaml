@@ -30,7 +30,7 @@ text:
 goals:
   fires:
     en: "`TargetDown` fires for the `instance` that is down, and only while it is down."
-    es: "`TargetDown` se dispara para la `instance` caída, y solo mientras está caída."
+    es: Que `TargetDown` se dispare para la `instance` caída, y solo mientras lo esté.
     check:
       succeeds: "curl -s -m 2 node-1:30090/alerts | grep -A1 '^TargetDown' | grep -q 'FIRING.*instance=.<app>:8080'"
       and:

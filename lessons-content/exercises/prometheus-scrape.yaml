@@ -31,7 +31,7 @@ text:
 goals:
   scraped:
     en: Prometheus scrapes the pods of `<app>`, also future ones.
-    es: Prometheus lee los pods de `<app>`, también los futuros.
+    es: Que Prometheus lea los pods de `<app>`, también los futuros.
     check:
       like: { target: deployment/<app>, has: { spec: { template: { metadata: { annotations: { prometheus.io/scrape: "true", prometheus.io/port: "<port>" } } } } } }
       and: [{ succeeds: "promtool query instant http://node-1:30090 'min(up{app=\"<app>\"})' | grep -q '=> 1'" }]

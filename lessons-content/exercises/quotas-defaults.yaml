@@ -14,7 +14,7 @@ text:
 goals:
   defaults:
     en: The LimitRange `<range>` gives a request of `<request>Mi` and a limit of `<limit>Mi`.
-    es: El LimitRange `<range>` pone un request de `<request>Mi` y un límite de `<limit>Mi`.
+    es: Un LimitRange `<range>` que ponga un request de `<request>Mi` y un límite de `<limit>Mi`.
     check:
       like:
         target: limitrange/<ns>/<range>
@@ -22,8 +22,8 @@ goals:
       and: [{ like: { target: resourcequota/<ns>/<quota>, has: { spec: { hard: { requests.memory: 1Gi, limits.memory: 2Gi } } } } }]
       stableFor: 1s
   admitted:
-    en: A new pod `<app>`, with the image `nginx:1.27`, runs with these values.
-    es: Un pod nuevo, `<app>`, con la imagen `nginx:1.27`, corre con esos valores.
+    en: A new pod `<app>` of `nginx:1.27` runs with the values of `<range>`.
+    es: Un pod nuevo, `<app>`, de `nginx:1.27`, en marcha con los valores de `<range>`.
     check:
       like:
         target: pod/<ns>/<app>

@@ -16,7 +16,7 @@ text:
 goals:
   complete:
     en: All 4 replicas are Ready, and each requests exactly what it needs.
-    es: Las 4 réplicas están Ready, y cada una pide justo lo que necesita.
+    es: Las 4 réplicas listas, y que cada una pida justo lo que necesita.
     check:
       like: { target: deployment/<ns>/<app>, ready: true, has: { spec: { replicas: 4 } } }
       and:

@@ -13,8 +13,8 @@ text:
   es: Un programa con la ServiceAccount `<account>` del namespace `default` tiene trabajo en el namespace `<ns>`.
 goals:
   granted:
-    en: It may `list` and `<verb>` `<kind>` in `<ns>`, and no more.
-    es: Puede hacer `list` y `<verb>` de `<kind>` en `<ns>`, y nada más.
+    en: "`<account>` may `list` and `<verb>` `<kind>` in `<ns>`, and no more."
+    es: Que `<account>` solo pueda hacer `list` y `<verb>` de `<kind>` en `<ns>`.
     check:
       canI: { as: "system:serviceaccount:default:<account>", verb: <verb>, resource: <kind>, namespace: <ns> }
       and:

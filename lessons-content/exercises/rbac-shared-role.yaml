@@ -24,8 +24,8 @@ text:
   es: La ServiceAccount `<account>` puede leer `<kind>`, gracias al Role de `<role>.yaml`. A partir de ahora también necesita hacer `<verb>` de ellos. Ninguna otra cuenta debe ganar ni perder permisos.
 goals:
   granted:
-    en: "`<account>` has gained that one right, and nobody else's rights have changed."
-    es: "`<account>` ha ganado solo ese permiso, y los de las demás no han cambiado."
+    en: "`<account>` gains only the right to `<verb>`, and nobody else's rights change."
+    es: Que `<account>` gane solo el permiso `<verb>`, y las demás cuentas, ninguno.
     check:
       canI: { as: "system:serviceaccount:default:<account>", verb: <verb>, resource: <kind> }
       and:

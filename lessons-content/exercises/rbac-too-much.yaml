@@ -18,8 +18,8 @@ text:
   es: La ServiceAccount `<account>` solo necesita listar `<kind>`, pero también puede leer Secrets. La ServiceAccount `<other>` sí necesita los Secrets.
 goals:
   limited:
-    en: "`<account>` cannot read Secrets, and both keep what they need."
-    es: "`<account>` no puede leer Secrets, y las dos conservan lo que necesitan."
+    en: "`<account>` cannot read Secrets, and both accounts keep what they need."
+    es: Que `<account>` no pueda leer Secrets, y las dos cuentas conserven lo que necesitan.
     check:
       canI: { as: "system:serviceaccount:default:<account>", verb: get, resource: secrets, allowed: false }
       and:

@@ -22,8 +22,8 @@ text:
   es: Anoche, algún programa borró `<kind>` en el namespace `default`. Cada programa tiene allí su propia ServiceAccount. Averigua cuáles tienen permiso para hacerlo.
 goals:
   written:
-    en: The file `answer.txt` holds the names of those accounts, and no other.
-    es: El archivo `answer.txt` contiene los nombres de esas cuentas, y ninguno más.
+    en: "`answer.txt` names the accounts that have that right, and no other."
+    es: Que `answer.txt` nombre las cuentas con ese permiso, y ninguna más.
     check: { answer: { path: /root/answer.txt, names: [<first>, <second>] }, stableFor: 0s }
 hints:
   - en: "`kubectl get serviceaccounts` lists them. The API server can tell you what each one may do."

@@ -20,8 +20,8 @@ text:
   es: Un colega creó un Role y un RoleBinding para que la ServiceAccount `<account>` de `default` pueda leer `<kind>`. Los dos se aceptaron, pero sus peticiones se rechazan. Averigua por qué y arréglalo.
 goals:
   granted:
-    en: It may `get` and `list` `<kind>` and no more, and there is one RoleBinding.
-    es: Puede hacer `get` y `list` de `<kind>` y nada más, y hay un solo RoleBinding.
+    en: "`<account>` may only `get` and `list` `<kind>`, and there is one RoleBinding."
+    es: Que `<account>` solo pueda hacer `get` y `list` de `<kind>`, con un único RoleBinding.
     check:
       canI: { as: "system:serviceaccount:default:<account>", verb: list, resource: <kind> }
       and:

@@ -44,7 +44,7 @@ text:
 goals:
   running:
     en: The pod stays up, and what it may take from its node is still capped.
-    es: El pod se mantiene en marcha, y lo que puede tomar del nodo sigue teniendo tope.
+    es: Que el pod no se caiga y siga teniendo tope lo que toma del nodo.
     check:
       like:
         target: deployment/<app>

@@ -43,7 +43,7 @@ text:
 goals:
   running:
     en: All four Deployments run, each with the CPU that it needs reserved.
-    es: Los cuatro Deployments corren, y cada uno tiene reservada la CPU que necesita.
+    es: Los cuatro Deployments en marcha, cada uno con la CPU que necesita reservada.
     check:
       like: { target: deployment/<app>, ready: true, has: { spec: { template: { spec: { containers: [{ resources: { requests: { cpu: <need>m } } }] } } } } }
       and:

@@ -24,8 +24,8 @@ text:
   es: El nodo tiene menos memoria libre de lo que cree el scheduler. De tus cinco pods, algunos usan más memoria de la que tienen reservada. Averigua cuáles.
 goals:
   written:
-    en: The file `answer.txt` holds the names of those pods, and no other.
-    es: El archivo `answer.txt` contiene los nombres de esos pods, y ninguno más.
+    en: "`answer.txt` names only the pods that use more than they reserved."
+    es: Que `answer.txt` nombre solo los pods que usan más de lo reservado.
     check: { answer: { path: /root/answer.txt, names: [<first>, <second>] }, stableFor: 0s }
 hints:
   - en: "`kubectl top` shows what pods really use. What they have reserved is their request."

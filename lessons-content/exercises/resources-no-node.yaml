@@ -37,7 +37,7 @@ text:
 goals:
   running:
     en: The pod runs, with exactly what it needs reserved.
-    es: El pod corre, y tiene reservado justo lo que necesita.
+    es: El pod en marcha, con justo lo que necesita reservado.
     check:
       like: { target: deployment/<app>, ready: true, has: { spec: { template: { spec: { containers: [{ resources: { requests: { cpu: <cpu>m, memory: <memory>Mi } } }] } } } } }
       stableFor: 1s

@@ -31,14 +31,14 @@ text:
   es: El Deployment `<app>`, de `<app>.yaml`, no dice nada de CPU ni de memoria. Cámbialo para que su pod corra con estos valores.
 goals:
   reserved:
-    en: Its container has `<cpu>m` of CPU and `<request>Mi` of memory reserved.
-    es: Su contenedor tiene reservados `<cpu>m` de CPU y `<request>Mi` de memoria.
+    en: The container has `<cpu>m` of CPU and `<request>Mi` of memory reserved.
+    es: Reservar `<cpu>m` de CPU y `<request>Mi` de memoria para el contenedor.
     check:
       like: { target: deployment/<app>, ready: true, has: { spec: { template: { spec: { containers: [{ resources: { requests: { cpu: <cpu>m, memory: <request>Mi } } }] } } } } }
       stableFor: 1s
   limited:
-    en: It may use at most `<limit>Mi` of memory.
-    es: Puede usar como máximo `<limit>Mi` de memoria.
+    en: The container may use at most `<limit>Mi` of memory.
+    es: Que el contenedor pueda usar como máximo `<limit>Mi` de memoria.
     check:
       like: { target: deployment/<app>, ready: true, has: { spec: { template: { spec: { containers: [{ resources: { limits: { memory: <limit>Mi } } }] } } } } }
       stableFor: 1s

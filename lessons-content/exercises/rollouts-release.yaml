@@ -16,7 +16,7 @@ text:
 goals:
   released:
     en: The same Deployment has 2 Ready pods of `shop/<app>:1.<minor>`.
-    es: El mismo Deployment tiene 2 pods Ready de `shop/<app>:1.<minor>`.
+    es: Que el mismo Deployment tenga 2 pods listos de `shop/<app>:1.<minor>`.
     check:
       like:
         target: deployment/<app>

@@ -16,7 +16,7 @@ text:
 goals:
   replaced:
     en: A rollout has given `<app>` <replicas> new pods, with the same image.
-    es: Un rollout ha dado a `<app>` <replicas> pods nuevos, con la misma imagen.
+    es: Que un rollout dé a `<app>` <replicas> pods nuevos, con la misma imagen.
     check:
       objects: { kind: pods, where: { metadata: { annotations: { edited: by-hand } } }, count: 0 }
       and:

@@ -19,7 +19,7 @@ text:
 goals:
   healthy:
     en: "`<app>` has 2 working pods of its application, and no other."
-    es: "`<app>` tiene 2 pods de su aplicación que funcionan, y ninguno más."
+    es: Justo 2 pods de `<app>`, con su aplicación y funcionando.
     check:
       like: { target: deployment/<app>, ready: true, has: { spec: { replicas: 2, template: { spec: { containers: [{ image: "shop/<app>:1.<good>" }] } } } } }
       stableFor: 1s

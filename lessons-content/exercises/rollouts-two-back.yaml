@@ -20,7 +20,7 @@ text:
 goals:
   restored:
     en: The same Deployment runs the version that logs `prices loaded`.
-    es: El mismo Deployment ejecuta la versión que escribe `prices loaded`.
+    es: El mismo Deployment, en la versión que escribe `prices loaded`.
     check:
       like: { target: deployment/<app>, ready: true, has: { spec: { template: { spec: { containers: [{ image: "shop/<app>:1.<good>" }] } } } } }
       stableFor: 1s

@@ -20,8 +20,8 @@ text:
   es: Hoy cuatro Deployments recibieron una versión nueva, y todos los rollouts terminaron. Pero uno responde ahora con un error en el puerto 80. Encuéntralo y revierte solo ese. Los pods tienen `curl`.
 goals:
   reverted:
-    en: That one runs its earlier version, and the other three keep the new one.
-    es: Ese ejecuta su versión anterior, y los otros tres conservan la nueva.
+    en: The failing Deployment runs its earlier version, and the other three keep the new one.
+    es: El Deployment que falla en su versión anterior, y los otros tres en la nueva.
     check:
       objects: { kind: deployments, where: { spec: { template: { spec: { containers: [{ image: "shop/<app>:1.0" }] } } } }, count: 1 }
       and:

@@ -13,7 +13,7 @@ text:
 goals:
   written:
     en: The file `answer.txt` holds the password, in plain text.
-    es: El archivo `answer.txt` contiene la contraseña, en texto claro.
+    es: La contraseña, en texto claro, en el archivo `answer.txt`.
     check:
       # Every password has a dash.
       file: { host: laptop, path: /root/answer.txt, has: "-" }

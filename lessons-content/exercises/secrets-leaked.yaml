@@ -15,8 +15,8 @@ text:
   es: La contraseña `<word>-<code>` ha aparecido en una web pública. Nadie sabe en cuáles de los cinco Secrets se usó. Borra todos los Secrets que la contengan.
 goals:
   removed:
-    en: The Secrets with that password are gone, and the others are unchanged.
-    es: Los Secrets con esa contraseña ya no existen, y los demás siguen igual.
+    en: The Secrets with the leaked password are gone; the rest are unchanged.
+    es: Borrar los Secrets con la contraseña filtrada, sin tocar los demás.
     check:
       objects: { kind: secrets, where: { metadata: { name: { $any: [<first>, <second>] } } }, count: 0 }
       and:

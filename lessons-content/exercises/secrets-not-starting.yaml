@@ -40,7 +40,7 @@ text:
 goals:
   running:
     en: "`<app>` runs, with its password from the unchanged Secret."
-    es: "`<app>` corre, con la contraseña del Secret sin cambios."
+    es: Que `<app>` corra con la contraseña del Secret, sin modificarlo.
     check:
       like:
         target: deployment/<app>

@@ -42,11 +42,11 @@ text:
 goals:
   stored:
     en: The Secret has the new token, and all else that it had.
-    es: El Secret tiene el token nuevo, y todo lo demás que tenía.
+    es: Que el Secret tenga el token nuevo, y todo lo demás que tenía.
     check: { like: { target: secret/<secret>, has: { stringData: { token: <fresh>-<new>, user: <user> } } }, stableFor: 1s }
   used:
-    en: "`<app>` uses the new token, from that Secret."
-    es: "`<app>` usa el token nuevo, tomado de ese Secret."
+    en: "`<app>` uses the new token, from the Secret."
+    es: Que `<app>` use el token nuevo, tomado del Secret.
     check:
       log: { pods: default/<app>-, has: ends in <new>, within: 4s }
       and:

@@ -36,13 +36,13 @@ text:
 goals:
   created:
     en: The Secret `<secret>` holds the value under the key `<key>`.
-    es: El Secret `<secret>` guarda el valor en la clave `<key>`.
+    es: Que el Secret `<secret>` guarde el valor en la clave `<key>`.
     check:
       like: { target: secret/<secret>, has: { stringData: { <key>: <word>-<code> } } }
       stableFor: 1s
   used:
-    en: "`<app>` runs with `API_TOKEN` from that key. Its file says so, without the value."
-    es: "`<app>` corre con `API_TOKEN` tomada de esa clave. Su archivo lo dice, sin el valor."
+    en: "`<app>` runs with `API_TOKEN` from the Secret, and its file says so without the value."
+    es: Que `<app>` corra con `API_TOKEN` tomada del Secret, y su archivo lo diga sin mostrar el valor.
     check:
       like:
         target: deployment/<app>

@@ -49,7 +49,7 @@ text:
 goals:
   reads:
     en: The pod of `<app>` reads the ConfigMap, and no account has new rights.
-    es: El pod de `<app>` lee el ConfigMap, y ninguna cuenta tiene permisos nuevos.
+    es: Que el pod de `<app>` lea el ConfigMap, sin dar permisos nuevos a nadie.
     check:
       log: { pods: default/<app>-, has: '"open"' }
       and:

@@ -19,7 +19,7 @@ text:
 goals:
   written:
     en: The file `answer.txt` on your laptop holds the code word.
-    es: El archivo `answer.txt` de tu laptop contiene la palabra clave.
+    es: La palabra clave en el archivo `answer.txt` de tu laptop.
     check: { answer: { path: /root/answer.txt, is: <word>-<code> }, stableFor: 0s }
 hints:
   - en: DNS knows the name of the Service, not of the Deployment. `kubectl get services` shows its name and port.

@@ -19,7 +19,7 @@ text:
 goals:
   answered:
     en: The same pod `<caller>` gets the stock, and the Service `<app>` still works.
-    es: El mismo pod `<caller>` recibe las existencias, y el Service `<app>` sigue activo.
+    es: Que el mismo pod `<caller>` reciba las existencias y el Service `<app>` siga funcionando.
     check:
       reach: { from: pod/<caller>, to: "http://<name>/", says: in stock }
       and:

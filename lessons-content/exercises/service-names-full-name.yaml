@@ -43,7 +43,7 @@ text:
 goals:
   answered:
     en: "`<caller>` logs the stock, by a name and with its own DNS settings."
-    es: "`<caller>` escribe las existencias, usando un nombre y sus ajustes de DNS."
+    es: Que `<caller>` escriba las existencias, usando un nombre y sus ajustes de DNS.
     check:
       log: { pods: default/<caller>-, has: in stock, within: 3s }
       and:

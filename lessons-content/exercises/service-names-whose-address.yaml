@@ -42,7 +42,7 @@ text:
 goals:
   named:
     en: "`<caller>` logs the same answer as before, and depends on no address."
-    es: "`<caller>` escribe la misma respuesta que antes, y no depende de una dirección."
+    es: Que `<caller>` escriba la misma respuesta, sin depender de una dirección.
     check:
       like: { target: deployment/<caller>, ready: true, has: { spec: { template: { spec: { containers: { $not: { $has: "10." } } } } } } }
       and:

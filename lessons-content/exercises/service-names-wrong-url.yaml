@@ -45,7 +45,7 @@ text:
 goals:
   answered:
     en: "`<caller>` logs the stock, and calls a name, not an IP address."
-    es: "`<caller>` escribe las existencias, y llama a un nombre, no a una IP."
+    es: Que `<caller>` escriba las existencias, y use un nombre y no una IP.
     check:
       log: { pods: default/<caller>-, has: in stock, within: 3s }
       and:

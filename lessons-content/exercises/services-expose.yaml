@@ -13,7 +13,7 @@ text:
 goals:
   reached:
     en: "The pod `client` gets an answer from `<app>:<port>`."
-    es: "El pod `client` recibe respuesta de `<app>:<port>`."
+    es: Que el pod `client` reciba respuesta de `<app>:<port>`.
     check:
       reach: { from: pod/client, to: "http://<app>:<port>/", says: <page> }
       and: [{ endpoints: { target: service/<app>, of: [deployment/<app>] } }]

@@ -17,7 +17,7 @@ text:
 goals:
   reached:
     en: The pod `client` gets an answer from `<app>`, also after its pods are replaced.
-    es: El pod `client` recibe respuesta de `<app>`, aunque se reemplacen sus pods.
+    es: Que el pod `client` reciba respuesta de `<app>`, aunque se reemplacen sus pods.
     check:
       reach: { from: pod/client, to: "http://<app>/", says: <page> }
       and:

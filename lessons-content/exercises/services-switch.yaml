@@ -20,7 +20,7 @@ text:
 goals:
   switched:
     en: Only `<new>` answers at the Service's old address, and `<old>` still runs.
-    es: Solo `<new>` responde en la dirección de siempre, y `<old>` sigue en marcha.
+    es: Que solo `<new>` responda en la dirección de siempre y `<old>` siga en marcha.
     check:
       endpoints: { target: service/<service>, of: [deployment/<new>] }
       and:

@@ -20,7 +20,7 @@ text:
 goals:
   reached:
     en: The pod `client` gets an answer from `<app>`, on port 80.
-    es: El pod `client` recibe respuesta de `<app>`, en el puerto 80.
+    es: Que el pod `client` reciba respuesta de `<app>`, en el puerto 80.
     check:
       reach: { from: pod/client, to: "http://<app>/", says: <page> }
       and: [{ endpoints: { target: service/<app>, of: [deployment/<app>] } }]

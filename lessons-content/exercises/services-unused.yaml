@@ -19,7 +19,7 @@ text:
 goals:
   removed:
     en: The Services that lead to no pod are gone, and the others are untouched.
-    es: Los Services que no llevan a ningún pod ya no existen, y el resto sigue igual.
+    es: Borrar los Services que no llevan a ningún pod, sin tocar el resto.
     check:
       objects: { kind: services, where: { metadata: { name: { $any: [<fourth>, <fifth>] } } }, count: 0 }
       # A Service that was deleted and created again lacks the annotation.

@@ -32,8 +32,8 @@ text:
   es: El Deployment de `<app>.yaml` escribe su log en un archivo de un volumen. Añádele un sidecar con la imagen `busybox:1.37`, y deja como está el contenedor `main`.
 goals:
   shown:
-    en: The log of the sidecar `<side>` shows the lines of that file.
-    es: El log del sidecar `<side>` muestra las líneas de ese archivo.
+    en: The log of the sidecar `<side>` shows the lines of the log file.
+    es: Las líneas del archivo de log en el log del sidecar `<side>`.
     check:
       like:
         target: deployment/<app>

@@ -41,8 +41,8 @@ text:
   es: El Deployment de `<app>.yaml` debería servir la página del ConfigMap `<config>`, pero su servidor web nunca arranca. Averigua por qué y arréglalo.
 goals:
   served:
-    en: "`client` gets that page from `<app>`."
-    es: "`client` recibe esa página de `<app>`."
+    en: "`client` gets the page in `<config>` from `<app>`."
+    es: Que `client` reciba de `<app>` la página de `<config>`.
     check:
       reach: { from: pod/client, to: "http://<app>/", says: <page> }
       and:

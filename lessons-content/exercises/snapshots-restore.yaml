@@ -35,8 +35,8 @@ text:
   es: El claim `<copy>` de `restore.yaml` debería recuperar el snapshot del claim `<claim>`, pero sigue en `Pending`. Averigua por qué y arréglalo.
 goals:
   restored:
-    en: "`<copy>` is made from that snapshot, and bound."
-    es: "`<copy>` sale de ese snapshot y está enlazado."
+    en: "`<copy>` is made from the snapshot of `<claim>`, and bound."
+    es: "`<copy>` creado a partir del snapshot de `<claim>`, y enlazado."
     check: { like: { target: pvc/<copy>, has: { spec: { dataSource: { kind: VolumeSnapshot, name: <name> } }, status: { phase: Bound } } }, stableFor: 1s }
 hints:
   - { en: "`describe` shows the claim's events. Compare the file with the name and the `RESTORESIZE` of the snapshot.", es: "`describe` muestra los eventos del claim. Compara el archivo con el nombre y el `RESTORESIZE` del snapshot." }

@@ -20,8 +20,8 @@ text:
   es: Toma un snapshot del claim `<claim>`. Elige la clase que conserva los datos aunque alguien borre el VolumeSnapshot. La versión de la API es `snapshot.storage.k8s.io/v1`.
 goals:
   ready:
-    en: The VolumeSnapshot `<name>` of that claim is ready, with that class.
-    es: El VolumeSnapshot `<name>` de ese claim está listo, con esa clase.
+    en: The VolumeSnapshot `<name>` of `<claim>` is ready, with the right class.
+    es: El VolumeSnapshot `<name>` de `<claim>` listo, con la clase pedida.
     check:
       like: { target: volumesnapshot/<name>, has: { spec: { volumeSnapshotClassName: <keeps>, source: { persistentVolumeClaimName: <claim> } }, status: { readyToUse: true } } }
       stableFor: 1s

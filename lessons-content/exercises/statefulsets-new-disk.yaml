@@ -32,7 +32,7 @@ text:
 goals:
   renewed:
     en: "`<app>` has three Ready pods, and only `<app>-2` has a new claim."
-    es: "`<app>` tiene tres pods Ready, y solo `<app>-2` tiene un claim nuevo."
+    es: Tres pods de `<app>` listos, y un claim nuevo solo para `<app>-2`.
     check:
       # A claim that was deleted and created again lacks the annotation.
       objects: { kind: persistentvolumeclaims, where: { metadata: { name: <template>-<app>-2, annotations: { owner: null }, deletionTimestamp: null } }, count: 1 }

@@ -44,7 +44,7 @@ text:
 goals:
   reached:
     en: The pod `client` reaches `<app>-0.<service>` and `<app>-1.<service>`.
-    es: El pod `client` llega a `<app>-0.<service>` y a `<app>-1.<service>`.
+    es: Que el pod `client` llegue a `<app>-0.<service>` y a `<app>-1.<service>`.
     check:
       reach: { from: pod/client, to: "http://<app>-0.<service>/" }
       and:

@@ -15,7 +15,7 @@ text:
 goals:
   running:
     en: The static pod `<app>-node-1` is Ready.
-    es: El static pod `<app>-node-1` está Ready.
+    es: El static pod `<app>-node-1` listo.
     check:
       like: { target: pod/<app>-node-1, ready: true, has: { metadata: { annotations: { kubernetes.io/config.source: file } } } }
       stableFor: 1s

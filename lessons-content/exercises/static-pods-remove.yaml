@@ -16,7 +16,7 @@ text:
 goals:
   removed:
     en: "`<app>-node-1` and its container are gone, and `<other>-node-1` still runs."
-    es: Ya no existen `<app>-node-1` ni su contenedor, y `<other>-node-1` sigue en marcha.
+    es: Que desaparezcan `<app>-node-1` y su contenedor, y `<other>-node-1` siga en marcha.
     check:
       containers: { pods: default/<app>-, count: 0 }
       and:

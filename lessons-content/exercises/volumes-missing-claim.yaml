@@ -28,7 +28,7 @@ text:
 goals:
   running:
     en: The unchanged `<app>` runs, with a disk of `<size>Gi`.
-    es: "`<app>` corre sin cambios, con un disco de `<size>Gi`."
+    es: Que `<app>` corra sin cambios, con un disco de `<size>Gi`.
     check:
       like: { target: deployment/<app>, ready: true, has: { spec: { template: { spec: { containers: [{ volumeMounts: [{ volume: { persistentVolumeClaim: { claimName: <claim> } } }] }] } } } } }
       and: [{ like: { target: pvc/<claim>, has: { spec: { resources: { requests: { storage: <size>Gi } } } } } }]

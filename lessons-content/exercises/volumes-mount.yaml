@@ -36,7 +36,7 @@ text:
 goals:
   mounted:
     en: The pod of `<app>` runs, with the claim `<claim>` at `<dir>`.
-    es: El pod de `<app>` corre, con el claim `<claim>` en `<dir>`.
+    es: El pod de `<app>` en marcha, con el claim `<claim>` en `<dir>`.
     check:
       like:
         target: deployment/<app>

@@ -32,7 +32,7 @@ text:
 goals:
   written:
     en: The file `answer.txt` on your laptop holds the key.
-    es: El archivo `answer.txt` de tu laptop contiene la clave.
+    es: La clave en el archivo `answer.txt` de tu laptop.
     check: { answer: { path: /root/answer.txt, is: <word>-<code> }, stableFor: 0s }
 hints:
   - en: kubectl cannot read a volume, but a pod that mounts its claim can. `kubectl get pvc` shows the claim.

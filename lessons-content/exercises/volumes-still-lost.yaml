@@ -47,7 +47,7 @@ text:
 goals:
   kept:
     en: The pod runs, and saves its orders on the volume of `<claim>`.
-    es: El pod corre y guarda sus pedidos en el volumen de `<claim>`.
+    es: Que el pod corra y guarde sus pedidos en el volumen de `<claim>`.
     check:
       like:
         target: deployment/<app>

@@ -25,7 +25,7 @@ text:
 goals:
   removed:
     en: The claims that no Deployment needs are gone, and the others are untouched.
-    es: Los claims que ningún Deployment necesita ya no existen; el resto sigue igual.
+    es: Borrar los claims que ningún Deployment necesita, sin tocar el resto.
     check:
       objects: { kind: persistentvolumeclaims, where: { metadata: { name: { $any: [<fourth>, <fifth>] } } }, count: 0 }
       # A claim that was deleted and created again lacks the annotation.

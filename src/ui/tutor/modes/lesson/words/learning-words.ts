@@ -141,7 +141,7 @@ const spanish: LearningWords = {
   timeline: {
     experiment: 'Tu propio experimento. El texto de arriba habla del clúster de antes.',
     repair: '¡Tu experimento cumple los objetivos! `siguiente` lo lleva al final.',
-    premise: (sentence) => `Pasó el tiempo, y esto ya no es así: ${sentence}`,
+    premise: (sentence) => `Pasó el tiempo, y esto ya no se cumple: ${sentence}`,
     lacksCluster: 'Este texto habla del clúster tal como estaba en ese paso.',
     after: {
       experiment: 'Volviste a la lección. Con `deshacer` recuperas tu experimento.',
