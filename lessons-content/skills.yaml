@@ -27,7 +27,7 @@ labels:
   area: workloads
   buildsOn: [pods]
   en: Find objects by their labels
-  es: Buscar objetos por sus labels
+  es: Buscar objetos por sus etiquetas
   docs: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/
 deployments:
   area: workloads
@@ -45,7 +45,7 @@ probes:
   area: workloads
   buildsOn: [services]
   en: Set readiness and liveness probes
-  es: Configurar probes
+  es: Configurar sondas
   docs: https://kubernetes.io/docs/concepts/workloads/pods/probes/
 jobs:
   area: workloads
@@ -81,7 +81,7 @@ resources:
   area: configuration
   buildsOn: [deployments]
   en: Set requests and limits
-  es: Fijar requests y limits
+  es: Fijar requests y límites
   docs: https://kubernetes.io/docs/tasks/configure-pod-container/assign-cpu-resource
 namespaces:
   area: configuration
@@ -213,7 +213,7 @@ placement:
   area: scheduling
   buildsOn: [pending-pods]
   en: Choose nodes with labels and taints
-  es: Elegir nodos con labels y taints
+  es: Elegir nodos con etiquetas y taints
   docs: https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/
 draining:
   area: scheduling

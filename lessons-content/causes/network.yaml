@@ -409,7 +409,7 @@ causes:
     look: kubectl auth can-i list endpointslices -A --as=system:serviceaccount:kube-system:coredns 2>&1 | sed 's/^/may list EndpointSlices? /'
     shows: may list EndpointSlices? no
     en: The ClusterRole `system:coredns` no longer allowed reading EndpointSlices. CoreDNS could not fill its cache, and never became Ready.
-    es: El ClusterRole `system:coredns` ya no permitía leer EndpointSlices. CoreDNS no podía llenar su caché y nunca llegaba a estar Ready.
+    es: El ClusterRole `system:coredns` ya no permitía leer EndpointSlices. CoreDNS no podía llenar su caché y nunca llegaba a estar listo.
     solutions: [["kubectl patch clusterrole system:coredns --type=json -p '[{op: add, path: /rules/-, value: {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list, watch]}}]'"]]
   dns-policy:
     study: [wrong-nameserver]

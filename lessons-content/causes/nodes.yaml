@@ -4,7 +4,7 @@ causes:
     study: [two-faults]
     skills: [kubelet]
     subject: Node/<node>
-    marks: { at: <node>/kubelet, en: kubelet of <node> is stopped, es: el kubelet de <node> está parado }
+    marks: { at: <node>/kubelet, en: kubelet of <node> is stopped, es: el kubelet de <node> está detenido }
     log: { en: "monthly package updates", es: "actualización mensual de paquetes" }
     breaks: ssh <node> systemctl stop kubelet
     settle: 60s
@@ -58,7 +58,7 @@ causes:
     study: [kubelet-is-fine]
     skills: [kubelet]
     subject: Node/<node>
-    marks: { at: <node>/containerd, en: containerd of <node> is stopped, es: containerd está parado en <node> }
+    marks: { at: <node>/containerd, en: containerd of <node> is stopped, es: containerd está detenido en <node> }
     log: { en: "clean-up: leftovers of Docker removed", es: "limpieza: eliminados los restos de Docker" }
     breaks: ssh <node> systemctl stop containerd
     settle: 60s

@@ -41,7 +41,7 @@ causes:
     weight: 3
     needs: [busyApp]
     subject: Deployment/<namespace>/<app>
-    marks: { en: liveness probe kills pods that are only busy, es: la liveness probe mata pods solo ocupados }
+    marks: { en: liveness probe kills pods that are only busy, es: la sonda de liveness mata pods solo ocupados }
     source: { title: "danielfm.me: Pain(less) NGINX Ingress", url: "http://danielfm.me/posts/painless-nginx-ingress.html" }
     breaks: |
       k patch deployment <app> -p 'spec: {replicas: 2, template: {spec: {containers: [{name: <app>, livenessProbe: {httpGet: {path: /healthz, port: <appPort>}, initialDelaySeconds: 10, periodSeconds: 5, timeoutSeconds: 1, failureThreshold: 2}}]}}}'
@@ -50,7 +50,7 @@ causes:
     look: k describe deployment <app>
     shows: "timeout=1s period=5s successThreshold=1 failureThreshold=2"
     en: A crowd made the two pods of `<app>` slow, and their liveness probe, which waits in the same queue, gave up after one second. The kubelet killed a pod that was only busy, the other got all requests, and it was killed too.
-    es: Una multitud hizo lentos los dos pods de `<app>`, y su liveness probe, que espera en la misma cola, se rendía al cabo de un segundo. El kubelet mataba un pod que solo estaba ocupado, el otro recibía todas las peticiones, y moría también.
+    es: Una multitud hizo lentos los dos pods de `<app>`, y su sonda de liveness, que espera en la misma cola, se rendía al cabo de un segundo. El kubelet mataba un pod que solo estaba ocupado, el otro recibía todas las peticiones, y moría también.
     solutions:
       - - "k patch deployment <app> -p 'spec: {replicas: 8, template: {spec: {containers: [{name: <app>, livenessProbe: {timeoutSeconds: 10, periodSeconds: 10, failureThreshold: 6}}]}}}'"
   noisy-neighbour:

@@ -55,7 +55,7 @@ causes:
     look: k describe statefulset <store>
     shows: from data (ro)
     en: The data volume of `<store>` was mounted read-only, so the database could not start. A StatefulSet does not replace a pod that is not Ready, so you delete it.
-    es: El volumen de datos de `<store>` se montaba en solo lectura, y la base de datos no podía arrancar. Un StatefulSet no sustituye un pod que no está Ready, así que hay que borrarlo.
+    es: El volumen de datos de `<store>` se montaba en solo lectura, y la base de datos no podía arrancar. Un StatefulSet no sustituye un pod que no está listo, así que hay que borrarlo.
     solutions: [["k patch statefulset <store> --type=json -p '[{op: remove, path: /spec/template/spec/containers/0/volumeMounts/0/readOnly}]'", k delete pod <store>-0]]
   host-path:
     study: [one-node-refuses]

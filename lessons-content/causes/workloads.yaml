@@ -35,7 +35,7 @@ causes:
     look: k get deployment <app> -o wide
     shows: <appImage>:<tag>
     en: The image of `<app>` had the tag `<tag>` instead of `1.5`. The registry has no such tag, so the kubelet could not pull it.
-    es: La imagen de `<app>` tenía la etiqueta `<tag>` en vez de `1.5`. El registro no la tiene, así que el kubelet no podía descargarla.
+    es: La imagen de `<app>` tenía el tag `<tag>` en vez de `1.5`. El registro no lo tiene, así que el kubelet no podía descargarla.
     solutions: [[k set image deployment <app> <app>=<appImage>:1.5]]
   pull-never:
     study: [first-rollout]
@@ -53,26 +53,26 @@ causes:
     study: [impatient-probe]
     skills: [probes]
     subject: Deployment/<namespace>/<app>
-    marks: { en: readiness probe asks <port>; <app> has <appPort>, es: la readiness probe usa <port>; <app> tiene <appPort> }
+    marks: { en: readiness probe asks <port>; <app> has <appPort>, es: la sonda de readiness usa <port>; <app> tiene <appPort> }
     draw: { port: [8081, 9102] }
     log: { en: "health checks aligned with the other teams", es: "comprobaciones de salud igualadas con las de otros equipos" }
     breaks: "k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, readinessProbe: {httpGet: {port: <port>}}}]}}}'"
     look: k describe deployment <app>
     shows: :<port>/healthz
     en: The readiness probe of `<app>` asked port <port>, and the program listens on <appPort>. The new pods ran, but never became Ready.
-    es: La readiness probe de `<app>` consultaba el puerto <port>, y el programa escucha en el <appPort>. Los pods nuevos funcionaban, pero nunca estaban Ready.
+    es: La sonda de readiness de `<app>` consultaba el puerto <port>, y el programa escucha en el <appPort>. Los pods nuevos funcionaban, pero nunca estaban listos.
     solutions: [["k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, readinessProbe: {httpGet: {port: <appPort>}}}]}}}'"]]
   impatient-probe:
     study: [impatient-probe]
     skills: [probes]
     subject: Deployment/<namespace>/<app>
-    marks: { en: liveness probe gives up before <app> starts, es: la liveness probe no deja arrancar a <app> }
+    marks: { en: liveness probe gives up before <app> starts, es: la sonda de liveness no deja arrancar a <app> }
     log: { en: "hung processes should be detected faster", es: "los procesos colgados deben detectarse antes" }
     breaks: "k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, livenessProbe: {tcpSocket: {port: <appPort>}, periodSeconds: 1, failureThreshold: 1}}]}}}'"
     look: k describe deployment <app>
     shows: "failureThreshold=1"
     en: The liveness probe of `<app>` gave up after one failure, a second or two after the start. The program needs four seconds, so the kubelet killed it every time.
-    es: La liveness probe de `<app>` se rendía al primer fallo, uno o dos segundos después del arranque. El programa necesita cuatro, así que el kubelet lo mataba siempre.
+    es: La sonda de liveness de `<app>` se rendía al primer fallo, uno o dos segundos después del arranque. El programa necesita cuatro, así que el kubelet lo mataba siempre.
     solutions: [["k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, livenessProbe: {failureThreshold: 20}}]}}}'"]]
   memory-limit:
     study: [exit-137]
@@ -187,7 +187,7 @@ causes:
     look: k describe statefulset <store>
     shows: " 6Mi"
     en: The memory limit of `<store>` was 6Mi, so the kernel killed it at every start. A StatefulSet does not replace a pod that is not Ready, so you delete it.
-    es: El límite de memoria de `<store>` era de 6Mi, y el kernel lo mataba en cada arranque. Un StatefulSet no sustituye un pod que no está Ready, así que hay que borrarlo.
+    es: El límite de memoria de `<store>` era de 6Mi, y el kernel lo mataba en cada arranque. Un StatefulSet no sustituye un pod que no está listo, así que hay que borrarlo.
     solutions: [[k set resources statefulset <store> --requests=memory=512Mi --limits=memory=1Gi, k delete pod <store>-0]]
   store-on-loopback:
     study: [no-shell]
@@ -199,7 +199,7 @@ causes:
     look: k describe statefulset <redis>
     shows: --bind
     en: Redis was started with `--bind 127.0.0.1`. Requests and probes arrive at the pod's own address, where nothing listened.
-    es: Redis arrancaba con `--bind 127.0.0.1`. Las peticiones y las probes llegan a la dirección del pod, donde no escuchaba nadie.
+    es: Redis arrancaba con `--bind 127.0.0.1`. Las peticiones y las sondas llegan a la dirección del pod, donde no escuchaba nadie.
     solutions:
       - - "k patch statefulset <redis> --type=json -p '[{op: remove, path: /spec/template/spec/containers/0/args/0}, {op: remove, path: /spec/template/spec/containers/0/args/0}]'"
         - k delete pod <redis>-0

@@ -15,7 +15,7 @@ text:
 goals:
   green:
     en: Create the Deployment `<app>-green` with <count> replicas of `nginx:<tag>` and the pod labels `app=<app>` and `slot=green`.
-    es: Crea el Deployment `<app>-green` con <count> réplicas de `nginx:<tag>` y los labels de pod `app=<app>` y `slot=green`.
+    es: Crea el Deployment `<app>-green` con <count> réplicas de `nginx:<tag>` y las etiquetas de pod `app=<app>` y `slot=green`.
     check:
       like:
         target: deployment/<ns>/<app>-green

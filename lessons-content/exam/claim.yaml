@@ -15,7 +15,7 @@ goals:
       like: { target: pvc/<ns>/<claim>, has: { spec: { storageClassName: local-path, accessModes: { $only: [ReadWriteOnce] }, resources: { requests: { storage: <size>Gi } } } } }
   mounted:
     en: Mount it at `/<dir>` in the Deployment `<app>`, whose pod must be Ready.
-    es: Móntalo en `/<dir>` en el Deployment `<app>`, cuyo pod debe quedar Ready.
+    es: Móntalo en `/<dir>` en el Deployment `<app>`, cuyo pod debe quedar listo.
     check:
       like: { target: deployment/<ns>/<app>, ready: true }
       and:

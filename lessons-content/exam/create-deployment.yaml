@@ -8,12 +8,12 @@ namespace: <ns>
 goals:
   deployment:
     en: Create the Deployment `<app>` with <count> Ready replicas of `nginx:<tag>`.
-    es: Crea el Deployment `<app>` con <count> réplicas Ready de `nginx:<tag>`.
+    es: Crea el Deployment `<app>` con <count> réplicas listas de `nginx:<tag>`.
     check:
       like: { target: deployment/<ns>/<app>, ready: true, has: { spec: { replicas: <count>, template: { spec: { containers: [{ image: "nginx:<tag>" }] } } } } }
   label:
     en: Its pods have the label `tier=<tier>`.
-    es: Sus pods llevan el label `tier=<tier>`.
+    es: Sus pods llevan la etiqueta `tier=<tier>`.
     check: { like: { target: deployment/<ns>/<app>, has: { spec: { template: { metadata: { labels: { tier: <tier> } } } } } } }
   budget:
     en: Create the PodDisruptionBudget `<budget>` for these pods, with `minAvailable` set to <least>.

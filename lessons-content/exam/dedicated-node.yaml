@@ -10,12 +10,12 @@ setup: k create deployment <app> --image=nginx:1.27 --replicas=<count>
 goals:
   node:
     en: Give `<node>` the label `team=<team>` and the taint `team=<team>:NoSchedule`.
-    es: Ponle a `<node>` el label `team=<team>` y el taint `team=<team>:NoSchedule`.
+    es: Ponle a `<node>` la etiqueta `team=<team>` y el taint `team=<team>:NoSchedule`.
     check:
       like: { target: node/<node>, has: { metadata: { labels: { team: <team> } }, spec: { taints: [{ key: team, value: <team>, effect: NoSchedule }] } } }
   pods:
     en: Make all pods of the Deployment `<app>` run there. Select the node by that label, not by its name.
-    es: Haz que todos los pods del Deployment `<app>` corran allí. Elige el nodo por ese label, no por su nombre.
+    es: Haz que todos los pods del Deployment `<app>` corran allí. Elige el nodo por esa etiqueta, no por su nombre.
     check:
       like:
         target: deployment/<ns>/<app>

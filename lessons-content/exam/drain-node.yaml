@@ -26,7 +26,7 @@ goals:
     check: { like: { target: node/<node>, has: { spec: { unschedulable: true } } } }
   empty:
     en: Evict its pods, except those of DaemonSets. The Deployment `<app>` must keep <count> Ready pods.
-    es: Desaloja sus pods, salvo los de DaemonSets. El Deployment `<app>` debe conservar <count> pods Ready.
+    es: Desaloja sus pods, salvo los de DaemonSets. El Deployment `<app>` debe conservar <count> pods listos.
     check:
       containers: { pods: <ns>/, host: <node>, count: 0 }
       and:

@@ -1,4 +1,4 @@
-title: { en: Find pods by label and state, es: Buscar pods por label y estado }
+title: { en: Find pods by label and state, es: Buscar pods por etiqueta y estado }
 certs: [CKAD/cli-monitoring]
 weight: 4
 study: [first-labels, first-look]

@@ -16,11 +16,11 @@ text:
 goals:
   joined:
     en: Join the machine to the cluster as a worker. It must become Ready.
-    es: Une la máquina al clúster como worker. Debe quedar Ready.
+    es: Une la máquina al clúster como worker. Debe quedar listo.
     check: { like: { target: node/<node>, ready: true } }
   label:
     en: Give the new node the label `pool=<pool>`.
-    es: Ponle al nodo nuevo el label `pool=<pool>`.
+    es: Ponle al nodo nuevo la etiqueta `pool=<pool>`.
     check: { like: { target: node/<node>, has: { metadata: { labels: { pool: <pool> } } } } }
 solutions:
   - |

@@ -18,7 +18,7 @@ text:
 goals:
   network:
     en: Install a plugin. Both nodes must be Ready, and the pod `<client>` must reach `http://<app>`.
-    es: Instala un plugin. Los dos nodos deben quedar Ready, y el pod `<client>` debe llegar a `http://<app>`.
+    es: Instala un plugin. Los dos nodos deben quedar listos, y el pod `<client>` debe llegar a `http://<app>`.
     check: { nodesReady: 2, and: [{ reach: { from: pod/<ns>/<client>, to: "http://<app>/" } }] }
   policies:
     en: The plugin must enforce NetworkPolicies.

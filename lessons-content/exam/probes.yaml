@@ -1,4 +1,4 @@
-title: { en: Readiness and liveness probes, es: Readiness y liveness probes }
+title: { en: Readiness and liveness probes, es: Sondas de readiness y de liveness }
 certs: [CKAD/probes, CKA/self-healing]
 weight: 5
 study: [first-probes, impatient-probe]
@@ -8,11 +8,11 @@ namespace: <ns>
 setup: k create deployment <app> --image=nginx:1.27 --replicas=2
 text:
   en: Add two probes to the Deployment `<app>`. Its pods must be Ready afterwards.
-  es: Añade dos probes al Deployment `<app>`. Después, sus pods deben estar Ready.
+  es: Añade dos sondas al Deployment `<app>`. Después, sus pods deben estar listos.
 goals:
   readiness:
     en: A readiness probe requests `/` on port 80 by HTTP, first after <delay> seconds, then every <period> seconds.
-    es: Una readiness probe pide `/` por HTTP en el puerto 80, primero a los <delay> segundos y luego cada <period>.
+    es: Una sonda de readiness pide `/` por HTTP en el puerto 80, primero a los <delay> segundos y luego cada <period>.
     check:
       like:
         target: deployment/<ns>/<app>
@@ -20,7 +20,7 @@ goals:
         has: { spec: { template: { spec: { containers: [{ readinessProbe: { httpGet: { path: /, port: 80 }, initialDelaySeconds: <delay>, periodSeconds: <period> } }] } } } }
   liveness:
     en: A liveness probe opens a TCP connection to port 80. The container restarts after <failures> failures in a row.
-    es: Una liveness probe abre una conexión TCP al puerto 80. El contenedor se reinicia tras <failures> fallos seguidos.
+    es: Una sonda de liveness abre una conexión TCP al puerto 80. El contenedor se reinicia tras <failures> fallos seguidos.
     check:
       like:
         target: deployment/<ns>/<app>

@@ -23,7 +23,7 @@ goals:
     check: { answer: { names: [<busy>] } }
   limited:
     en: Limit that Deployment’s container, and no other, to `<cpu>m` of CPU. Its pod must be Ready.
-    es: Limita el contenedor de ese Deployment, y ningún otro, a `<cpu>m` de CPU. Su pod debe quedar Ready.
+    es: Limita el contenedor de ese Deployment, y ningún otro, a `<cpu>m` de CPU. Su pod debe quedar listo.
     check:
       like: { target: deployment/<ns>/<busy>, ready: true, has: { spec: { template: { spec: { containers: [{ resources: { limits: { cpu: <cpu>m } } }] } } } } }
       and:

@@ -21,7 +21,7 @@ goals:
     check: { answer: { is: E<code> <variable> must be <value> } }
   running:
     en: Repair the Deployment, so that its pod is Ready. Do not change its command or its script.
-    es: Repara el Deployment, de modo que su pod quede Ready. No cambies su comando ni su script.
+    es: Repara el Deployment, de modo que su pod quede listo. No cambies su comando ni su script.
     check:
       like: { target: deployment/<ns>/<app>, ready: true, has: { spec: { template: { spec: { containers: [{ command: { $only: [sh, /app/run.sh] } }], volumes: [{ configMap: { name: <app> } }] } } } } }
       and:

@@ -17,7 +17,7 @@ goals:
     check: { answer: { is: /var/lib/kubelet/config.yaml } }
   ready:
     en: Make the node Ready. The API server must be able to call its kubelet.
-    es: Haz que el nodo quede Ready. El API server debe poder llamar a su kubelet.
+    es: Haz que el nodo quede listo. El API server debe poder llamar a su kubelet.
     check:
       nodesReady: 3
       and:

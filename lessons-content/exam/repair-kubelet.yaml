@@ -13,7 +13,7 @@ text:
 goals:
   ready:
     en: Find the cause on that node, and make the node Ready.
-    es: Busca la causa en ese nodo y haz que quede Ready.
+    es: Busca la causa en ese nodo y haz que quede listo.
     check: { nodesReady: 3 }
   lasting:
     en: The repair must survive a reboot.

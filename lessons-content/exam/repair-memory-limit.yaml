@@ -20,7 +20,7 @@ goals:
     check: { answer: { is: OOMKilled } }
   running:
     en: Raise the limit that is too low to `<limit>Mi`. The pod must stay Ready.
-    es: Sube a `<limit>Mi` el límite que se queda corto. El pod debe mantenerse Ready.
+    es: Sube a `<limit>Mi` el límite que se queda corto. El pod debe mantenerse listo.
     check:
       stableFor: 15s
       like: { target: deployment/<ns>/<app>, ready: true, has: { spec: { template: { spec: { containers: [{ resources: { limits: { memory: <limit>Mi } } }] } } } } }

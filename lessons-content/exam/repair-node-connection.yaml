@@ -14,7 +14,7 @@ text:
 goals:
   ready:
     en: Make it Ready, with the credentials that it has. Do not join it again.
-    es: Haz que quede Ready, con las credenciales que tiene. No vuelvas a unirlo al clúster.
+    es: Haz que quede listo, con las credenciales que tiene. No vuelvas a unirlo al clúster.
     check:
       nodesReady: 3
       and:

@@ -18,7 +18,7 @@ goals:
     check: { answer: { is: memory } }
   running:
     en: Lower that request to `512Mi`, so that all <count> replicas are Ready. Keep the other request.
-    es: Baja ese request a `512Mi`, de modo que las <count> réplicas queden Ready. Conserva el otro request.
+    es: Baja ese request a `512Mi`, de modo que las <count> réplicas queden listas. Conserva el otro request.
     check:
       like:
         target: deployment/<ns>/<app>

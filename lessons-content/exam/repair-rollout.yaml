@@ -19,7 +19,7 @@ goals:
     check: { like: { target: deployment/<ns>/<app>, has: { spec: { template: { spec: { containers: [{ image: "nginx:1.27" }] } } } } } }
   running:
     en: Both pods are Ready, and still take the variable `MODE` from their ConfigMap.
-    es: Los dos pods están Ready y siguen tomando la variable `MODE` de su ConfigMap.
+    es: Los dos pods están listos y siguen tomando la variable `MODE` de su ConfigMap.
     check:
       like:
         target: deployment/<ns>/<app>

@@ -19,7 +19,7 @@ goals:
     check: { answer: { names: [kube-scheduler-cp-1] } }
   repaired:
     en: Repair it, so that the Deployment’s pods become Ready.
-    es: Repáralo, de modo que los pods del Deployment queden Ready.
+    es: Repáralo, de modo que los pods del Deployment queden listos.
     check:
       like: { target: deployment/<ns>/<app>, ready: true }
       and: [{ process: { process: cp-1/kube-scheduler } }]

@@ -27,7 +27,7 @@ goals:
               found '/opt/answer also has the log of the container <main>.' '/opt/answer contiene también el log del contenedor <main>.'
   running:
     en: Change that container’s spec, so that it listens on port <port>. Both containers must be Ready.
-    es: Cambia el spec de ese contenedor para que escuche en el puerto <port>. Los dos contenedores deben quedar Ready.
+    es: Cambia el spec de ese contenedor para que escuche en el puerto <port>. Los dos contenedores deben quedar listos.
     check:
       like: { target: deployment/<ns>/<app>, ready: true, has: { spec: { template: { spec: { containers: [{ name: <main> }, { name: <side>, $has: <port> }] } } } } }
       and:

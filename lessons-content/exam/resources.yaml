@@ -1,4 +1,4 @@
-title: { en: Requests and limits, es: Requests y limits }
+title: { en: Requests and limits, es: Requests y límites }
 certs: [CKAD/resource-requirements, CKA/pod-placement]
 weight: 4
 study: [requests-and-limits, exit-137]
@@ -44,4 +44,4 @@ alsoRight: { <most>m: "0.<most>", --limits=: "--requests=cpu=<cpu>m,memory=<memo
 alsoWrong: { --limits=: --requests= }
 note:
   en: A container with limits and no requests gets requests equal to its limits.
-  es: Un contenedor con limits y sin requests recibe requests iguales a sus limits.
+  es: Un contenedor con límites y sin requests recibe requests iguales a sus límites.

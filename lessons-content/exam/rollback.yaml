@@ -20,7 +20,7 @@ goals:
     check: { answer: { is: <third> } }
   back:
     en: Roll back to revision <wanted>, without deleting the Deployment. All pods must be Ready.
-    es: Vuelve a la revisión <wanted>, sin borrar el Deployment. Todos los pods deben quedar Ready.
+    es: Vuelve a la revisión <wanted>, sin borrar el Deployment. Todos los pods deben quedar listos.
     check:
       like: { target: deployment/<ns>/<app>, ready: true, has: { spec: { replicas: 2 } } }
       and:

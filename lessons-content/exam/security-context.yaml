@@ -8,7 +8,7 @@ namespace: <ns>
 setup: k create deployment <app> --image=busybox:1.37 -- sh -c 'trap exit TERM; sleep infinity & wait'
 text:
   en: Change the Deployment `<app>`. Its pod must be Ready afterwards.
-  es: Modifica el Deployment `<app>`. Después, su pod debe estar Ready.
+  es: Modifica el Deployment `<app>`. Después, su pod debe estar listo.
 goals:
   user:
     en: Its process runs as user <user> and group <group>.

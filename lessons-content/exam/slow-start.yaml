@@ -15,7 +15,7 @@ text:
 goals:
   started:
     en: Add the kind of probe that is made for this, so that the pod becomes Ready. Do not change the command or the other probes.
-    es: Añade el tipo de probe pensado para esto, de modo que el pod quede Ready. No cambies el comando ni las otras probes.
+    es: Añade el tipo de sonda pensado para esto, de modo que el pod quede listo. No cambies el comando ni las otras sondas.
     check:
       like:
         target: deployment/<ns>/<app>

@@ -10,7 +10,7 @@ setup: k run <client> --image=busybox:1.37 -- sleep infinity
 goals:
   set:
     en: Create the StatefulSet `<app>` with <count> Ready replicas of `nginx:1.27`.
-    es: Crea el StatefulSet `<app>` con <count> réplicas Ready de `nginx:1.27`.
+    es: Crea el StatefulSet `<app>` con <count> réplicas listas de `nginx:1.27`.
     check:
       like: { target: statefulset/<ns>/<app>, ready: true, has: { spec: { replicas: <count>, template: { spec: { containers: [{ image: "nginx:1.27" }] } } } } }
   volumes:

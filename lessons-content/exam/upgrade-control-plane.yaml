@@ -17,7 +17,7 @@ goals:
       and: [{ like: { target: configmap/kube-system/kubeadm-config, has: { data: { $has: v1.37.3 } } } }]
   kubelet:
     en: Upgrade the kubelet of `cp-1` to the same version. The node must be Ready and not cordoned.
-    es: Actualiza el kubelet de `cp-1` a la misma versión. El nodo debe quedar Ready y sin cordon.
+    es: Actualiza el kubelet de `cp-1` a la misma versión. El nodo debe quedar listo y sin cordon.
     check:
       like: { target: node/cp-1, ready: true, has: { spec: { unschedulable: { $not: true } }, status: { nodeInfo: { kubeletVersion: v1.37.3 } } } }
       and: [{ like: { target: node/node-1, has: { spec: { unschedulable: false }, status: { nodeInfo: { kubeletVersion: v1.36.2 } } } } }]

@@ -38,7 +38,7 @@ goals:
             "kubeadm es nuevo, pero no se ejecutó kubeadm upgrade node en <node>."
   drained:
     en: Evict its pods. The Deployment `<app>` must be Ready afterwards.
-    es: Desaloja sus pods. Después, el Deployment `<app>` debe estar Ready.
+    es: Desaloja sus pods. Después, el Deployment `<app>` debe estar listo.
     check:
       like: { target: deployment/<app>, ready: true }
       and:
@@ -47,7 +47,7 @@ goals:
               found "These pods were never evicted: %s." "Estos pods nunca se desalojaron: %s." "$left"
   kubelet:
     en: Upgrade its kubelet too. The node must be Ready and not cordoned.
-    es: Actualiza también su kubelet. El nodo debe quedar Ready y sin cordon.
+    es: Actualiza también su kubelet. El nodo debe quedar listo y sin cordon.
     check:
       like: { target: node/<node>, ready: true, has: { spec: { unschedulable: { $not: true } }, status: { nodeInfo: { kubeletVersion: v1.37.3 } } } }
       and: [{ like: { target: node/<other>, has: { status: { nodeInfo: { kubeletVersion: v1.36.2 } } } } }]

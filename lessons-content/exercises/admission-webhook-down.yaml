@@ -23,11 +23,11 @@ setup: |
 picture: [validatingwebhookconfiguration/<guard>]
 text:
   en: "The webhook `<guard>` checks ConfigMaps, with `operations: [<operation>]` and `failurePolicy: <policy>`. Its pods are gone. You create the ConfigMap `<new>`, and put a label on the existing `<old>`. What succeeds?"
-  es: "El webhook `<guard>` revisa ConfigMaps, con `operations: [<operation>]` y `failurePolicy: <policy>`. Sus pods ya no están. Creas el ConfigMap `<new>`, y le pones un label a `<old>`, que ya existe. ¿Qué funciona?"
+  es: "El webhook `<guard>` revisa ConfigMaps, con `operations: [<operation>]` y `failurePolicy: <policy>`. Sus pods ya no están. Creas el ConfigMap `<new>`, y le pones una etiqueta a `<old>`, que ya existe. ¿Qué funciona?"
 options:
   both: { en: Both commands, es: Los dos comandos, shows: "create: yes, label: yes" }
   create: { en: Only the creation, es: Solo la creación, shows: "create: yes, label: no" }
-  label: { en: Only the label, es: Solo el label, shows: "create: no, label: yes" }
+  label: { en: Only the label, es: Solo la etiqueta, shows: "create: no, label: yes" }
   neither: { en: Neither command, es: Ningún comando, shows: "create: no, label: no" }
 run:
   - kubectl create configmap <new> && create=yes || create=no
@@ -38,4 +38,4 @@ hints:
     es: Piensa primero para qué petición llama el API server al webhook. Luego, qué hace cuando esa llamada falla.
 note:
   en: The API server calls a webhook only for the operations in its rules, and a new label is an `UPDATE`. If the call fails, `Fail` refuses the request and `Ignore` admits it unchecked.
-  es: El API server solo llama a un webhook para las operaciones de sus reglas, y un label nuevo es un `UPDATE`. Si la llamada falla, `Fail` rechaza la petición e `Ignore` la admite sin revisar.
+  es: El API server solo llama a un webhook para las operaciones de sus reglas, y una etiqueta nueva es un `UPDATE`. Si la llamada falla, `Fail` rechaza la petición e `Ignore` la admite sin revisar.

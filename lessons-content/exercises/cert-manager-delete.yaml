@@ -14,7 +14,7 @@ settle: 5s
 picture: [certificate/<app>]
 text:
   en: The Certificate `<app>` is Ready. The ClusterIssuer `<issuer>` signed it, and it is stored in the Secret `<app>-tls`. You delete `<what>`. What is in that Secret five seconds later?
-  es: El Certificate `<app>` está Ready. Lo firmó el ClusterIssuer `<issuer>`, y se guarda en el Secret `<app>-tls`. Borras `<what>`. ¿Qué hay en ese Secret cinco segundos después?
+  es: El Certificate `<app>` está listo. Lo firmó el ClusterIssuer `<issuer>`, y se guarda en el Secret `<app>-tls`. Borras `<what>`. ¿Qué hay en ese Secret cinco segundos después?
 options:
   same: { en: The same certificate as before, es: El mismo certificado de antes, shows: are identical }
   new: { en: A newly issued certificate, es: Un certificado recién emitido, shows: differ }

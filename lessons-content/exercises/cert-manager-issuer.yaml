@@ -20,7 +20,7 @@ settle: 3s
 picture: [certificate/<app>]
 text:
   en: The Certificate `<app>` should be signed by the team's own CA, but it does not become Ready. Find out why, and fix it.
-  es: La CA propia del equipo debería firmar el Certificate `<app>`, pero este no llega a Ready. Averigua por qué y arréglalo.
+  es: La CA propia del equipo debería firmar el Certificate `<app>`, pero este no llega a estar listo. Averigua por qué y arréglalo.
 goals:
   issued:
     en: The Certificate `<app>` is Ready, signed by the team's CA.
@@ -39,4 +39,4 @@ decoys:
   - kubectl delete certificaterequests --all
 note:
   en: The Issuer named a Secret that does not exist, so it had no key to sign with. The request waited, and went on by itself once the Issuer was Ready.
-  es: El Issuer nombraba un Secret que no existe, así que no tenía clave con la que firmar. La solicitud esperó, y siguió sola cuando el Issuer estuvo Ready.
+  es: El Issuer nombraba un Secret que no existe, así que no tenía clave con la que firmar. La solicitud esperó, y siguió sola cuando el Issuer estuvo listo.

@@ -13,7 +13,7 @@ breaks: |
 picture: [pod/client, dns, service/<app>]
 text:
   en: No pod can call a Service by its name, although the pods of CoreDNS in `kube-system` are Ready. Fix that for the whole cluster, without changing the nodes.
-  es: Ningún pod puede llamar a un Service por su nombre, aunque los pods de CoreDNS en `kube-system` están Ready. Arréglalo para todo el clúster, sin cambiar los nodos.
+  es: Ningún pod puede llamar a un Service por su nombre, aunque los pods de CoreDNS en `kube-system` están listos. Arréglalo para todo el clúster, sin cambiar los nodos.
 goals:
   reached:
     en: "`client` gets an answer from `<app>`, by its short and its full name."

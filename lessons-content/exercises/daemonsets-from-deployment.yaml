@@ -28,7 +28,7 @@ setup: |
 picture: [daemonset/<app>, nodes, taints]
 text:
   en: "`<app>.yaml` describes a Deployment, and is not applied yet. Change it so that `<app>` runs once on each node with the label `<label>=<value>`, also on nodes that get this label later. Then apply it."
-  es: "`<app>.yaml` describe un Deployment y aún no está aplicado. Cámbialo para que `<app>` corra una vez en cada nodo con el label `<label>=<value>`, también en los que lo reciban más adelante. Luego aplícalo."
+  es: "`<app>.yaml` describe un Deployment y aún no está aplicado. Cámbialo para que `<app>` corra una vez en cada nodo con la etiqueta `<label>=<value>`, también en los que lo reciban más adelante. Luego aplícalo."
 goals:
   placed:
     en: "`<app>` keeps one Ready pod on each node with `<label>=<value>`, and on no other."

@@ -25,4 +25,4 @@ hints:
     es: Mientras existe el Deployment, su ReplicaSet cuenta los pods que coinciden con el selector.
 note:
   en: The ReplicaSet replaces each pod that its selector no longer finds, whether it was deleted or got another label. Deleting the Deployment deletes its pods too.
-  es: El ReplicaSet sustituye cada pod que su selector deja de encontrar, sea porque se borró o porque cambió de label. Al borrar el Deployment se borran también sus pods.
+  es: El ReplicaSet sustituye cada pod que su selector deja de encontrar, sea porque se borró o porque cambió de etiqueta. Al borrar el Deployment se borran también sus pods.

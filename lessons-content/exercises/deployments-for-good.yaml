@@ -13,7 +13,7 @@ settle: 5s
 picture: [deployment/<third>, deployment/<fourth>]
 text:
   en: The project `<project>` has ended. A colleague deletes its pods, which have the label `project=<project>`, but they keep coming back. Remove them for good.
-  es: El proyecto `<project>` terminó. Un colega borra sus pods, que tienen el label `project=<project>`, pero siempre vuelven. Elimínalos para siempre.
+  es: El proyecto `<project>` terminó. Un colega borra sus pods, que tienen la etiqueta `project=<project>`, pero siempre vuelven. Elimínalos para siempre.
 goals:
   removed:
     en: The pods of `<project>` and what creates them are gone; the rest runs.

@@ -40,4 +40,4 @@ solutions:
 alsoWrong: { "kubectl delete pod <app>": "" }
 note:
   en: A Deployment knows its pods by their labels, not by their names. It made new ones, and left the old pod alone.
-  es: Un Deployment reconoce sus pods por sus labels, no por sus nombres. Creó otros nuevos, y no tocó el pod viejo.
+  es: Un Deployment reconoce sus pods por sus etiquetas, no por sus nombres. Creó otros nuevos, y no tocó el pod viejo.

@@ -22,4 +22,4 @@ hints:
   - { en: A replacement that is Pending does not count as available., es: Un reemplazo en Pending no cuenta como disponible. }
 note:
   en: A drain does not check whether the pods fit elsewhere. It evicts as many as the budget allows, and then waits for replacements that are Ready.
-  es: Un drain no comprueba si los pods caben en otro sitio. Desaloja tantos como permite el presupuesto, y luego espera a que haya reemplazos Ready.
+  es: Un drain no comprueba si los pods caben en otro sitio. Desaloja tantos como permite el presupuesto, y luego espera a que haya reemplazos listos.

@@ -13,7 +13,7 @@ setup: |
 picture: [pod/<ns>/<app>, pod/<ns>/<db>]
 text:
   en: In the namespace `<ns>`, every pod accepts connections from the whole cluster. Only one is needed, from the pod `<app>` to the pod `<db>`. Each pod has its name in the label `app`.
-  es: En el namespace `<ns>`, todos los pods aceptan conexiones de todo el clúster. Solo hace falta una, del pod `<app>` al pod `<db>`. Cada pod lleva su nombre en el label `app`.
+  es: En el namespace `<ns>`, todos los pods aceptan conexiones de todo el clúster. Solo hace falta una, del pod `<app>` al pod `<db>`. Cada pod lleva su nombre en la etiqueta `app`.
 goals:
   closed:
     en: The NetworkPolicy `deny` closes all pods of the namespace, also future ones, to incoming connections.

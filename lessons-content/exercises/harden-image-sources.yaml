@@ -59,7 +59,7 @@ hints:
   - en: Three places need a change. The expression accepts any image, `Warn` refuses nothing, and the empty selector selects every namespace.
     es: Hay que cambiar tres sitios. La expresión acepta cualquier imagen, `Warn` no rechaza nada, y el selector vacío selecciona todos los namespaces.
   - en: The action that refuses is `Deny`. A namespace has its name in the label `kubernetes.io/metadata.name`, for `matchLabels`.
-    es: La acción que rechaza es `Deny`. Un namespace lleva su nombre en el label `kubernetes.io/metadata.name`, para `matchLabels`.
+    es: La acción que rechaza es `Deny`. Un namespace lleva su nombre en la etiqueta `kubernetes.io/metadata.name`, para `matchLabels`.
   - en: End the prefix with a slash. Otherwise it also matches the registry `<site>.example.net`.
     es: Termina el prefijo con una barra. Si no, también coincide con el registry `<site>.example.net`.
 solutions:

@@ -9,7 +9,7 @@ setup: |
 picture: [close-up/packet, service/<app>]
 text:
   en: The Service `<app>` has <replicas> Ready pods, and its chain `KUBE-SVC-…` has one rule for each. Which probability has kube-proxy written into rule number <rule> of these?
-  es: El Service `<app>` tiene <replicas> pods Ready, y su cadena `KUBE-SVC-…` tiene una regla para cada uno. ¿Qué probabilidad ha escrito kube-proxy en la número <rule> de esas reglas?
+  es: El Service `<app>` tiene <replicas> pods listos, y su cadena `KUBE-SVC-…` tiene una regla para cada uno. ¿Qué probabilidad ha escrito kube-proxy en la número <rule> de esas reglas?
 options:
   quarter: { en: a quarter, es: un cuarto, shows: probability 0.25 }
   third: { en: a third, es: un tercio, shows: probability 0.33 }

@@ -29,7 +29,7 @@ goals:
       stableFor: 1s
 hints:
   - { en: The rules of the client's node translate a cluster IP. Does the program that writes them run there?, es: Una cluster IP se traduce con las reglas del nodo del cliente. ¿Corre allí el programa que las escribe? }
-  - { en: "Compare the `NODE SELECTOR` of the DaemonSet `kube-proxy`, in `kube-system`, with the labels of the nodes.", es: "Compara el `NODE SELECTOR` del DaemonSet `kube-proxy`, en `kube-system`, con los labels de los nodos." }
+  - { en: "Compare the `NODE SELECTOR` of the DaemonSet `kube-proxy`, in `kube-system`, with the labels of the nodes.", es: "Compara el `NODE SELECTOR` del DaemonSet `kube-proxy`, en `kube-system`, con las etiquetas de los nodos." }
 solutions:
   - |
     kubectl -n kube-system get daemonset kube-proxy

@@ -11,7 +11,7 @@ setup: |
 picture: [labels]
 text:
   en: Every pod here has the labels `team` and `env`. The team `<team>` no longer needs its pods in the environment `<env>`. Remove them. A nightly job will remove any new ones, so write their selector into `selector.txt`, as you would type it after `-l`.
-  es: Aquí cada pod tiene los labels `team` y `env`. El equipo `<team>` ya no necesita sus pods del entorno `<env>`. Bórralos. Una tarea nocturna borrará los nuevos, así que escribe su selector en `selector.txt`, como lo pondrías tras `-l`.
+  es: Aquí cada pod tiene las etiquetas `team` y `env`. El equipo `<team>` ya no necesita sus pods del entorno `<env>`. Bórralos. Una tarea nocturna borrará los nuevos, así que escribe su selector en `selector.txt`, como lo pondrías tras `-l`.
 goals:
   cleaned:
     en: The pods of `<team>` in `<env>` are gone, and all others still run.
@@ -50,4 +50,4 @@ decoys:
   - kubectl delete pods <first> <second>
 note:
   en: Each label in a selector narrows it. `delete` does not ask, so try the selector with `get` first.
-  es: Cada label de un selector lo hace más estricto. `delete` no pregunta, así que prueba antes el selector con `get`.
+  es: Cada etiqueta de un selector lo hace más estricto. `delete` no pregunta, así que prueba antes el selector con `get`.

@@ -11,7 +11,7 @@ settle: 5s
 picture: [labels]
 text:
   en: The label `team` says who owns a pod. The team `<team>` hands all its pods over to the team `<owner>`. Update the labels.
-  es: El label `team` dice de quién es un pod. El equipo `<team>` entrega todos sus pods al equipo `<owner>`. Actualiza los labels.
+  es: La etiqueta `team` dice de quién es un pod. El equipo `<team>` entrega todos sus pods al equipo `<owner>`. Actualiza las etiquetas.
 goals:
   moved:
     en: The pods of `<team>` have `team=<owner>`, and no other label changes.
@@ -28,7 +28,7 @@ hints:
   - en: "`kubectl get` finds the team's pods if you give it a selector with `-l`."
     es: "`kubectl get` encuentra los pods del equipo si le das un selector con `-l`."
   - en: "`kubectl label` takes names, or the same selector. To change a label that exists, it needs `--overwrite`."
-    es: "`kubectl label` acepta nombres, o el mismo selector. Para cambiar un label que ya existe, necesita `--overwrite`."
+    es: "`kubectl label` acepta nombres, o el mismo selector. Para cambiar una etiqueta que ya existe, necesita `--overwrite`."
 solutions:
   - |
     kubectl get pods -l team=<team>

@@ -25,9 +25,9 @@ goals:
       stableFor: 1s
 hints:
   - en: "`--show-labels` adds the labels to a list of pods. Compare them letter by letter."
-    es: "`--show-labels` añade los labels a la lista de pods. Compáralos letra por letra."
+    es: "`--show-labels` añade las etiquetas a la lista de pods. Compáralas letra por letra."
   - en: "`kubectl label` sets a label. To change one that exists, it needs `--overwrite`."
-    es: "`kubectl label` pone un label. Para cambiar uno que ya existe, necesita `--overwrite`."
+    es: "`kubectl label` pone una etiqueta. Para cambiar una que ya existe, necesita `--overwrite`."
 solutions:
   - |
     kubectl get pods --show-labels

@@ -10,7 +10,7 @@ settle: 5s
 picture: [labels]
 text:
   en: There are three pods. One has the labels `app=<app>,env=prod`, one `app=<app>,env=test`, and one `app=<other>,env=prod`. How many does the selector `<selector>` find?
-  es: Hay tres pods. Uno tiene los labels `app=<app>,env=prod`, otro `app=<app>,env=test` y otro `app=<other>,env=prod`. ¿Cuántos encuentra el selector `<selector>`?
+  es: Hay tres pods. Uno tiene las etiquetas `app=<app>,env=prod`, otro `app=<app>,env=test` y otro `app=<other>,env=prod`. ¿Cuántos encuentra el selector `<selector>`?
 options:
   zero: { en: no pods, es: ningún pod, shows: "pods: 0" }
   one: { en: one pod, es: un pod, shows: "pods: 1" }
@@ -24,4 +24,4 @@ hints:
     es: En un selector, una coma significa «y».
 note:
   en: A pod must have every label that the selector names. Its other labels do not matter.
-  es: Un pod debe tener todos los labels que nombra el selector. Sus otros labels no importan.
+  es: Un pod debe tener todas las etiquetas que nombra el selector. Sus otras etiquetas no importan.

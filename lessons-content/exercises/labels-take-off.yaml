@@ -1,4 +1,4 @@
-title: { en: Take a label off, es: Quita un label }
+title: { en: Take a label off, es: Quita una etiqueta }
 skills: [labels]
 study: [first-labels]
 minutes: 1
@@ -12,7 +12,7 @@ settle: 5s
 picture: [labels]
 text:
   en: A paid tool picks every pod that has the label `<key>`, whatever its value. Only the pods with `env=prod` need that tool. Take the label off all others.
-  es: Una herramienta de pago elige todos los pods con el label `<key>`, valga lo que valga. Solo los pods con `env=prod` la necesitan. Quita el label a todos los demás.
+  es: Una herramienta de pago elige todos los pods con la etiqueta `<key>`, valga lo que valga. Solo los pods con `env=prod` la necesitan. Quita la etiqueta a todos los demás.
 goals:
   removed:
     en: All pods still run, and only those with `env=prod` have `<key>`.
@@ -26,9 +26,9 @@ goals:
       stableFor: 1s
 hints:
   - en: "`--show-labels` adds the labels to a list of pods. A selector also knows `KEY!=VALUE`."
-    es: "`--show-labels` añade los labels a la lista de pods. Un selector también entiende `CLAVE!=VALOR`."
+    es: "`--show-labels` añade las etiquetas a la lista de pods. Un selector también entiende `CLAVE!=VALOR`."
   - en: "`kubectl label` removes a label if you write its key with a dash at the end: `KEY-`."
-    es: "`kubectl label` quita un label si escribes su clave con un guion al final: `CLAVE-`."
+    es: "`kubectl label` quita una etiqueta si escribes su clave con un guion al final: `CLAVE-`."
 solutions:
   - |
     kubectl get pods --show-labels
@@ -36,4 +36,4 @@ solutions:
 alsoWrong: { "<key>-": "<key>=off --overwrite" }
 note:
   en: With a value such as `off`, the pod still has the label, and a selector that asks only for the key finds it. `<key>-` removes the label.
-  es: Con un valor como `off`, el pod sigue teniendo el label, y un selector que solo pide la clave lo encuentra. `<key>-` quita el label.
+  es: Con un valor como `off`, el pod sigue teniendo la etiqueta, y un selector que solo pide la clave lo encuentra. `<key>-` quita la etiqueta.

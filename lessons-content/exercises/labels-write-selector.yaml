@@ -26,9 +26,9 @@ goals:
       stableFor: 1s
 hints:
   - en: "`--show-labels` adds the labels to a list of pods. Which labels do the two share?"
-    es: "`--show-labels` añade los labels a la lista de pods. ¿Qué labels comparten los dos?"
+    es: "`--show-labels` añade las etiquetas a la lista de pods. ¿Qué etiquetas comparten los dos?"
   - en: One label is not enough; a comma means “and”. Try it with `kubectl get`, then save it with `echo TEXT > FILE`.
-    es: Un label no basta; una coma significa «y». Pruébalo con `kubectl get` y guárdalo con `echo TEXTO > ARCHIVO`.
+    es: Una etiqueta no basta; una coma significa «y». Prueba el selector con `kubectl get` y guárdalo con `echo TEXTO > ARCHIVO`.
 solutions:
   - |
     kubectl get pods --show-labels

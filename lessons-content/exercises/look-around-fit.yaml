@@ -12,7 +12,7 @@ settle: 5s
 picture: [deployment/<app>]
 text:
   en: One Deployment here asks for more pods than there is room for. Find it, and make it ask for exactly as many as it has Ready now.
-  es: Aquí un Deployment pide más pods de los que caben. Encuéntralo y haz que pida justo los que tiene Ready ahora.
+  es: Aquí un Deployment pide más pods de los que caben. Encuéntralo y haz que pida justo los que tiene listos ahora.
 goals:
   fits:
     en: The Deployment asks only for its Ready pods, and nothing else changes.

@@ -30,7 +30,7 @@ setup: |
 picture: [pod/client, service/<app>]
 text:
   en: The pod `<app>` has a security hole. It has to keep running behind its Service, to be examined, but no pod may connect to it, whatever its labels. You can start from `example.yaml`.
-  es: El pod `<app>` tiene un fallo de seguridad. Debe seguir en marcha tras su Service, para examinarlo, pero ningún pod debe poder conectarse a él, tenga los labels que tenga. Puedes partir de `example.yaml`.
+  es: El pod `<app>` tiene un fallo de seguridad. Debe seguir en marcha tras su Service, para examinarlo, pero ningún pod debe poder conectarse a él, tenga las etiquetas que tenga. Puedes partir de `example.yaml`.
 goals:
   isolated:
     en: No pod can reach `<app>`, and the pod `client` still reaches `<other>`.
@@ -44,7 +44,7 @@ goals:
       stableFor: 1s
 hints:
   - en: Once a policy selects a pod, only what it allows gets in. Find a label that only `<app>` has, with `kubectl get pods --show-labels`.
-    es: Cuando una política selecciona un pod, solo entra lo que ella permite. Busca un label que solo tenga `<app>`, con `kubectl get pods --show-labels`.
+    es: Cuando una política selecciona un pod, solo entra lo que ella permite. Busca una etiqueta que solo tenga `<app>`, con `kubectl get pods --show-labels`.
   - en: A policy without `ingress` allows nothing. Remove that part with `nano`, change the selector, and apply the file.
     es: Una política sin `ingress` no permite nada. Quita esa parte con `nano`, cambia el selector y aplica el archivo.
 solutions:

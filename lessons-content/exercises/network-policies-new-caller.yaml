@@ -40,7 +40,7 @@ hints:
   - en: Which policy protects `<app>`, and whom does it let in? Read `kubectl describe networkpolicies`.
     es: ¿Qué política protege a `<app>`, y a quién deja entrar? Lee `kubectl describe networkpolicies`.
   - en: A policy knows pods only by their labels. Give the caller the one that it lacks, with `kubectl label`.
-    es: Una política solo conoce a los pods por sus labels. Pon al que llama el que le falta, con `kubectl label`.
+    es: Una política solo conoce a los pods por sus etiquetas. Ponle al pod que llama la que le falta, con `kubectl label`.
 solutions:
   - |
     kubectl describe networkpolicies
@@ -49,4 +49,4 @@ decoys:
   - kubectl delete networkpolicy <first>
 note:
   en: The policy admits every pod with `<key>=<ours>`, from the moment that it has the label. Neither the policy nor the pod needs a restart.
-  es: La política admite a todo pod con `<key>=<ours>`, desde el momento en que tiene el label. No hace falta reiniciar nada.
+  es: La política admite a todo pod con `<key>=<ours>`, desde el momento en que tiene la etiqueta. No hace falta reiniciar nada.

@@ -34,7 +34,7 @@ goals:
       stableFor: 1s
 hints:
   - en: A pod accepts what any policy that selects it allows. Which ones select `<app>`? Compare `kubectl get networkpolicies` with its labels.
-    es: Un pod acepta lo que permita cualquier política que lo seleccione. ¿Cuáles seleccionan a `<app>`? Compara `kubectl get networkpolicies` con sus labels.
+    es: Un pod acepta lo que permita cualquier política que lo seleccione. ¿Cuáles seleccionan a `<app>`? Compara `kubectl get networkpolicies` con sus etiquetas.
   - en: "`kubectl describe` shows whom each lets in; a selector of `<none>` matches every pod. If you have deleted a wrong one, type `undo`."
     es: "`kubectl describe` muestra a quién deja entrar cada una; un selector `<none>` abarca todos los pods. Si borraste una que no era, escribe `deshacer`."
 solutions:

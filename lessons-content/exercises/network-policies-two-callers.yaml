@@ -42,7 +42,7 @@ goals:
       stableFor: 1s
 hints:
   - en: A policy knows pods only by their labels. Look for one that both callers share, with `kubectl get pods --show-labels`.
-    es: Una política solo conoce a los pods por sus labels. Busca uno que compartan los dos que llaman, con `kubectl get pods --show-labels`.
+    es: Una política solo conoce a los pods por sus etiquetas. Busca una que compartan los dos pods que llaman, con `kubectl get pods --show-labels`.
   - en: The first selector names the pod to protect, and the one under `from` the callers. Change both with `nano`, and apply the file.
     es: El primer selector indica el pod protegido, y el que está bajo `from`, quién puede llamar. Cambia los dos con `nano` y aplica el archivo.
 solutions:
@@ -53,4 +53,4 @@ alsoWrong: { "<key>: <ours>": "app: <first>" }
 shortCuts: { withoutFile: right }
 note:
   en: One shared label lets in a whole group, also pods that start later. So whoever may set labels on pods decides who gets in.
-  es: Un label compartido deja entrar a todo un grupo, también a los pods que arranquen después. Por eso, quien puede poner labels a los pods decide quién entra.
+  es: Una etiqueta compartida deja entrar a todo un grupo, también a los pods que arranquen después. Por eso, quien puede poner etiquetas a los pods decide quién entra.

@@ -16,7 +16,7 @@ setup: |
 picture: [control-plane]
 text:
   en: Four pods are Pending, each for another reason. Do not fix them. Label two of them for your colleagues, and no others.
-  es: Hay cuatro pods en Pending, cada uno por un motivo distinto. No los arregles. Ponles un label a dos de ellos para tus colegas, y a ningún otro.
+  es: Hay cuatro pods en Pending, cada uno por un motivo distinto. No los arregles. Ponles una etiqueta a dos de ellos para tus colegas, y a ningún otro.
 goals:
   short:
     en: The pod for which no node has enough `<resource>` has the label `cause=<resource>`.

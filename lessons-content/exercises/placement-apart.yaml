@@ -24,4 +24,4 @@ hints:
   - { en: Place the pods one by one. Which nodes does the filter drop for each?, es: Coloca los pods de uno en uno. ¿Qué nodos descarta el filtro para cada uno? }
 note:
   en: Required anti-affinity drops each node that has a matching pod. Against the pod's own labels, it allows one replica per node. Against other labels, replicas can share the remaining nodes.
-  es: La antiafinidad obligatoria descarta cada nodo con un pod que coincida. Con los labels del propio pod, permite una réplica por nodo. Con otros labels, las réplicas pueden compartir los nodos restantes.
+  es: La antiafinidad obligatoria descarta cada nodo con un pod que coincida. Con las etiquetas del propio pod, permite una réplica por nodo. Con otras etiquetas, las réplicas pueden compartir los nodos restantes.

@@ -44,4 +44,4 @@ solutions:
 alsoWrong: { "nodeSelector: {<key>: <value>}": "nodeName: <node>" }
 note:
   en: A label describes the node, and a selector says what the pod needs. Unlike a node's name, that still works when the machine is replaced.
-  es: Un label describe el nodo, y un selector dice qué necesita el pod. A diferencia del nombre de un nodo, eso sigue funcionando cuando se reemplaza la máquina.
+  es: Una etiqueta describe el nodo, y un selector dice qué necesita el pod. A diferencia del nombre de un nodo, eso sigue funcionando cuando se reemplaza la máquina.

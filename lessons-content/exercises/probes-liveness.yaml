@@ -53,7 +53,7 @@ goals:
       stableFor: 1s
 hints:
   - en: The program's log says where its health check is. Which kind of probe restarts a container?
-    es: El log del programa dice dónde está su comprobación de salud. ¿Qué tipo de probe reinicia un contenedor?
+    es: El log del programa dice dónde está su comprobación de salud. ¿Qué tipo de sonda reinicia un contenedor?
   - en: Add a `livenessProbe`, lined up with `image`. Below it comes `httpGet`, and below that `path` and `port`. Apply the file.
     es: Añade una `livenessProbe`, alineada con `image`. Debajo va `httpGet`, y debajo `path` y `port`. Aplica el archivo.
 solutions:
@@ -73,4 +73,4 @@ alsoWrong: { livenessProbe: readinessProbe }
 shortCuts: { withoutFile: right }
 note:
   en: Without a liveness probe, the kubelet restarts only a container that has ended. A readiness probe would keep requests away, and leave the program stuck.
-  es: Sin una liveness probe, el kubelet solo reinicia un contenedor que ha terminado. Una readiness probe apartaría las peticiones, y dejaría el programa atascado.
+  es: Sin una sonda de liveness, el kubelet solo reinicia un contenedor que ha terminado. Una sonda de readiness apartaría las peticiones, y dejaría el programa atascado.

@@ -1,4 +1,4 @@
-title: { en: "Running, but never Ready", es: "Running, pero nunca Ready" }
+title: { en: "Running, but never Ready", es: "Corre, pero nunca está listo" }
 skills: [probes]
 study: [first-probes]
 minutes: 2
@@ -38,7 +38,7 @@ breaks: |
 picture: [deployment/<app>]
 text:
   en: The pod of the Deployment `<app>`, from `<app>.yaml`, runs and logs no error, but never becomes Ready. Find out why, and fix it without removing anything.
-  es: El pod del Deployment `<app>`, de `<app>.yaml`, corre y su log no tiene errores, pero nunca llega a estar Ready. Averigua por qué y arréglalo sin quitar nada.
+  es: El pod del Deployment `<app>`, de `<app>.yaml`, corre y su log no tiene errores, pero nunca llega a estar listo. Averigua por qué y arréglalo sin quitar nada.
 goals:
   ready:
     en: The pod is Ready, and Kubernetes still checks it over HTTP.
@@ -50,7 +50,7 @@ hints:
   - en: The pod's events say what fails. Compare them with its log.
     es: Los eventos del pod dicen qué falla. Compáralos con su log.
   - en: The probe needs the `path` and the `port` that the log names. Correct it with `nano`, and apply the file.
-    es: La probe necesita el `path` y el `port` que nombra el log. Corrígela con `nano` y aplica el archivo.
+    es: La sonda necesita el `path` y el `port` que nombra el log. Corrígela con `nano` y aplica el archivo.
 solutions:
   - |
     kubectl describe pods -l app=<app> --show-events | tail -3
@@ -62,4 +62,4 @@ decoys:
 shortCuts: { withoutFile: right }
 note:
   en: The program was healthy; the probe asked in the wrong place. `connection refused` points to the port, and status 404 to the path.
-  es: El programa estaba sano; la probe preguntaba en el lugar equivocado. `connection refused` apunta al puerto, y el estado 404, a la ruta.
+  es: El programa estaba sano; la sonda preguntaba en el lugar equivocado. `connection refused` apunta al puerto, y el estado 404, a la ruta.

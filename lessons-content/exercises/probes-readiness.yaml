@@ -1,4 +1,4 @@
-title: { en: Ready only when it answers, es: Ready solo cuando responde }
+title: { en: Ready only when it answers, es: Listo solo cuando responde }
 skills: [probes]
 study: [first-probes]
 minutes: 2
@@ -32,7 +32,7 @@ setup: |
 picture: [deployment/<app>, probes]
 text:
   en: New pods of the Deployment `<app>`, from `<app>.yaml`, count as Ready before they can answer. Once the program can, it answers at `<path>` on port <port>. Make Kubernetes wait for that.
-  es: Los pods nuevos del Deployment `<app>`, de `<app>.yaml`, cuentan como Ready antes de poder responder. Cuando el programa ya puede, responde en `<path>`, en el puerto <port>. Haz que Kubernetes lo espere.
+  es: Los pods nuevos del Deployment `<app>`, de `<app>.yaml`, cuentan como listos antes de poder responder. Cuando el programa ya puede, responde en `<path>`, en el puerto <port>. Haz que Kubernetes lo espere.
 goals:
   probed:
     en: The pod of `<app>` is Ready, and only while `<path>` answers.
@@ -68,4 +68,4 @@ alsoWrong: { readinessProbe: livenessProbe }
 shortCuts: { withoutFile: right }
 note:
   en: "A readiness probe keeps requests away from a pod until it answers. A liveness probe would not: it only restarts the container."
-  es: "Una readiness probe aparta las peticiones de un pod hasta que responde. Una liveness probe no: solo reinicia el contenedor."
+  es: "Una sonda de readiness aparta las peticiones de un pod hasta que responde. Una sonda de liveness no: solo reinicia el contenedor."

@@ -65,7 +65,7 @@ hints:
   - en: The pod's events say who ends the container. Its log says what the program was doing.
     es: Los eventos del pod dicen quién termina el contenedor. Su log dice qué estaba haciendo el programa.
   - en: The liveness probe must wait until the start is over. Raise its `initialDelaySeconds` with `nano`, with some margin, and apply the file.
-    es: La liveness probe debe esperar a que acabe el arranque. Sube su `initialDelaySeconds` con `nano`, con algo de margen, y aplica el archivo.
+    es: La sonda de liveness debe esperar a que acabe el arranque. Sube su `initialDelaySeconds` con `nano`, con algo de margen, y aplica el archivo.
 solutions:
   - |
     kubectl describe pods -l app=<app> --show-events | tail -4
@@ -79,4 +79,4 @@ decoys:
 shortCuts: { withoutFile: right }
 note:
   en: The program needs <seconds> seconds to start, and the liveness probe gave up after about six. A `startupProbe` also fixes that, because the other probes wait for it.
-  es: El programa tarda <seconds> segundos en arrancar, y la liveness probe se rendía tras unos seis. Una `startupProbe` también lo arregla, porque las otras probes la esperan.
+  es: El programa tarda <seconds> segundos en arrancar, y la sonda de liveness se rendía tras unos seis. Una `startupProbe` también lo arregla, porque las otras sondas la esperan.

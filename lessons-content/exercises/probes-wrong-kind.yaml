@@ -58,7 +58,7 @@ goals:
       stableFor: 1s
 hints:
   - en: One kind of probe decides who gets restarted, and another who gets requests. Which kind does the file have?
-    es: Un tipo de probe decide quién se reinicia, y otro, quién recibe peticiones. ¿Cuál tiene el archivo?
+    es: Un tipo de sonda decide quién se reinicia, y otro, quién recibe peticiones. ¿Cuál tiene el archivo?
   - en: Keep the check, but make it a `readinessProbe`. Change it with `nano`, and apply the file.
     es: Conserva la comprobación, pero conviértela en una `readinessProbe`. Cámbiala con `nano` y aplica el archivo.
 solutions:
@@ -72,4 +72,4 @@ decoys:
 shortCuts: { withoutFile: right }
 note:
   en: A liveness probe should check only what a restart can cure. A pod that waits for something else is not broken; it is only not Ready.
-  es: Una liveness probe solo debe comprobar lo que un reinicio puede curar. Un pod que espera a otra cosa no está roto; simplemente no está Ready.
+  es: Una sonda de liveness solo debe comprobar lo que un reinicio puede curar. Un pod que espera a otra cosa no está roto; simplemente no está listo.

@@ -28,7 +28,7 @@ run:
   - promtool query instant http://node-1:30090 '<query>' | tee found
   - "echo results: $(grep -c '=>' found)"
 hints:
-  - { en: "Each target has an `up`, also one that is down. Labels and comparisons filter them.", es: "Cada target tiene su `up`, también el que está caído. Los labels y las comparaciones los filtran." }
+  - { en: "Each target has an `up`, also one that is down. Labels and comparisons filter them.", es: "Cada target tiene su `up`, también el que está caído. Las etiquetas y las comparaciones los filtran." }
 note:
   en: A target that is down has `up` 0, and a comparison keeps only what matches. A misspelled label finds nothing, without an error. `absent` has a result only if its query has none.
-  es: Un target caído tiene `up` 0, y una comparación conserva solo lo que coincide. Un label mal escrito no encuentra nada, sin dar error. `absent` solo da un resultado si su consulta no da ninguno.
+  es: Un target caído tiene `up` 0, y una comparación conserva solo lo que coincide. Una etiqueta mal escrita no encuentra nada, sin dar error. `absent` solo da un resultado si su consulta no da ninguno.

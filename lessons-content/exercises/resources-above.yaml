@@ -26,7 +26,7 @@ settle: 0s
 picture: [pod/<app>]
 text:
   en: The pod in `<app>.yaml` has a memory request of `<request>Mi` and a limit of `<limit>Mi`. Its program uses `300Mi`. The node has several gigabytes free. You apply the file. What happens?
-  es: El pod de `<app>.yaml` tiene un request de memoria de `<request>Mi` y un limit de `<limit>Mi`. Su programa usa `300Mi`. El nodo tiene varios gigabytes libres. Aplicas el archivo. ¿Qué pasa?
+  es: El pod de `<app>.yaml` tiene un request de memoria de `<request>Mi` y un límite de `<limit>Mi`. Su programa usa `300Mi`. El nodo tiene varios gigabytes libres. Aplicas el archivo. ¿Qué pasa?
 options:
   runs: { en: "it starts, and keeps running", es: arranca y sigue corriendo, shows: "1/1     Running   0" }
   killed: { en: "it starts, and is killed", es: arranca y lo matan, shows: "OOMKilled" }

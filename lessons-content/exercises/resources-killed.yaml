@@ -55,7 +55,7 @@ hints:
   - en: How did the container end? Look for `Reason` in `kubectl describe`, and read the file to its end.
     es: ¿Cómo terminó el contenedor? Busca `Reason` en `kubectl describe`, y lee el archivo hasta el final.
   - en: "`OOMKilled` means that it went above its memory limit. Raise that with `nano`, with some margin, and apply the file."
-    es: "`OOMKilled` significa que superó su limit de memoria. Súbelo con `nano`, con algo de margen, y aplica el archivo."
+    es: "`OOMKilled` significa que superó su límite de memoria. Súbelo con `nano`, con algo de margen, y aplica el archivo."
 solutions:
   - |
     kubectl describe pods -l app=<app> | grep Reason
@@ -66,4 +66,4 @@ alsoWrong: { "s/memory: .*/memory: 768Mi/": "s/memory: <limit>Mi/memory: 300Mi/"
 shortCuts: { withoutFile: right }
 note:
   en: The program needs <need>Mi, and its limit was <limit>Mi. Free memory on the node does not help. Raise the request too, so that the scheduler knows the real use.
-  es: El programa necesita <need>Mi, y su limit era de <limit>Mi. La memoria libre del nodo no ayuda. Sube también el request, para que el scheduler conozca el uso real.
+  es: El programa necesita <need>Mi, y su límite era de <limit>Mi. La memoria libre del nodo no ayuda. Sube también el request, para que el scheduler conozca el uso real.

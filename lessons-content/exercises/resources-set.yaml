@@ -44,7 +44,7 @@ goals:
       stableFor: 1s
 hints:
   - en: A request reserves, and a limit is the most. Both go below `resources`, which lines up with `image`.
-    es: Un request reserva, y un limit es el máximo. Ambos van bajo `resources`, que se alinea con `image`.
+    es: Un request reserva, y un límite es el máximo. Ambos van bajo `resources`, que se alinea con `image`.
   - en: "`requests` has `cpu` and `memory` below it, and `limits` has `memory`. Add them with `nano`, and apply the file."
     es: Bajo `requests` van `cpu` y `memory`, y bajo `limits`, `memory`. Añádelos con `nano` y aplica el archivo.
 solutions:
@@ -61,4 +61,4 @@ solutions:
 shortCuts: { withoutFile: right }
 note:
   en: The scheduler reads the requests to choose a node. The node enforces the limit, and kills a container that needs more memory.
-  es: El scheduler lee los requests para elegir un nodo. El nodo impone el limit, y mata al contenedor que necesita más memoria.
+  es: El scheduler lee los requests para elegir un nodo. El nodo impone el límite, y mata al contenedor que necesita más memoria.

@@ -26,4 +26,4 @@ hints:
     es: ¿Existe esa versión? ¿Y qué tiene que pasar antes de que se quite un pod viejo?
 note:
   en: With 2 replicas, a rollout removes an old pod only when a new one is Ready. If none becomes Ready, it waits. `UP-TO-DATE` counts the new pods.
-  es: Con 2 réplicas, un rollout solo quita un pod viejo cuando hay uno nuevo Ready. Si ninguno llega a estarlo, espera. `UP-TO-DATE` cuenta los pods nuevos.
+  es: Con 2 réplicas, un rollout solo quita un pod viejo cuando hay uno nuevo listo. Si ninguno llega a estarlo, espera. `UP-TO-DATE` cuenta los pods nuevos.

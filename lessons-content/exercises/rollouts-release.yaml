@@ -36,4 +36,4 @@ alsoWrong: { "<container>=": "<app>=" }
 shortCuts: { recreate: refuse }
 note:
   en: The name before the `=` is that of the container, not of the Deployment. Old pods go only as new ones become Ready.
-  es: El nombre antes del `=` es el del contenedor, no el del Deployment. Los pods viejos solo se van a medida que los nuevos están Ready.
+  es: El nombre antes del `=` es el del contenedor, no el del Deployment. Los pods viejos solo se van a medida que los nuevos están listos.

@@ -42,4 +42,4 @@ decoys:
   - for name in <app> <first> <second> <third>; do kubectl rollout undo deployment/$name; done
 note:
   en: A rollout only waits for its pods to be Ready; it does not read their answers. After a release, try the application yourself.
-  es: Un rollout solo espera a que sus pods estén Ready; no lee sus respuestas. Después de desplegar, prueba tú la aplicación.
+  es: Un rollout solo espera a que sus pods estén listos; no lee sus respuestas. Después de desplegar, prueba tú la aplicación.

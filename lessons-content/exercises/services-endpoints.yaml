@@ -9,7 +9,7 @@ setup: |
 picture: [service/<app>]
 text:
   en: The Service `<app>` selects `app=<app>`, and has the 2 pods of a Deployment behind it. The pod `extra` was started by hand, and is Ready. You give it the label `<label>`. How many endpoints does the Service have then?
-  es: El Service `<app>` selecciona `app=<app>` y tiene detrás los 2 pods de un Deployment. El pod `extra` se arrancó a mano y está Ready. Le pones el label `<label>`. ¿Cuántos endpoints tiene entonces el Service?
+  es: El Service `<app>` selecciona `app=<app>` y tiene detrás los 2 pods de un Deployment. El pod `extra` se arrancó a mano y está listo. Le pones la etiqueta `<label>`. ¿Cuántos endpoints tiene entonces el Service?
 options:
   one: { en: one endpoint, es: un endpoint, shows: "endpoints: 1" }
   two: { en: two endpoints, es: dos endpoints, shows: "endpoints: 2" }
@@ -20,7 +20,7 @@ run:
   - "echo endpoints: $(kubectl describe service <app> | grep -o :<target> | wc -l)"
 hints:
   - en: A Service knows nothing about Deployments. It compares labels.
-    es: Un Service no sabe nada de Deployments. Compara labels.
+    es: Un Service no sabe nada de Deployments. Compara etiquetas.
 note:
   en: A Service takes every Ready pod whose labels match its selector, in key and value. It does not matter who created the pod.
-  es: Un Service toma todo pod Ready cuyos labels coinciden con su selector, en clave y valor. Da igual quién creó el pod.
+  es: Un Service toma todo pod listo cuyas etiquetas coinciden con su selector, en clave y valor. Da igual quién creó el pod.

@@ -30,7 +30,7 @@ hints:
   - en: When a Service fails, look at its endpoints first. `describe` shows them.
     es: Cuando falla un Service, mira primero sus endpoints. `describe` los muestra.
   - en: Compare its selector with the labels of the pods. Change it with `edit`, or create the Service again.
-    es: Compara su selector con los labels de los pods. Cámbialo con `edit`, o crea el Service de nuevo.
+    es: Compara su selector con las etiquetas de los pods. Cámbialo con `edit`, o crea el Service de nuevo.
 solutions:
   - |
     kubectl describe service <app>

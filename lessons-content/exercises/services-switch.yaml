@@ -29,7 +29,7 @@ goals:
       stableFor: 1s
 hints:
   - en: A Service knows only labels. Find the one in which the pods differ, with `kubectl get pods --show-labels`.
-    es: Un Service solo conoce labels. Busca en cuál se diferencian los pods, con `kubectl get pods --show-labels`.
+    es: Un Service solo conoce etiquetas. Busca en cuál se diferencian los pods, con `kubectl get pods --show-labels`.
   - en: Change the selector with `kubectl edit`. A new Service would get another address; if you have deleted it, type `undo`.
     es: Cambia el selector con `kubectl edit`. Un Service nuevo recibiría otra dirección; si lo borraste, escribe `deshacer`.
 solutions:

@@ -25,7 +25,7 @@ settle: 1s
 picture: [statefulset/<app>, volumes]
 text:
   en: The StatefulSet `<app>` has <before> Ready pods, one entry in `volumeClaimTemplates`, and otherwise the default settings. You scale it to <after>, and wait. How many claims are there then?
-  es: El StatefulSet `<app>` tiene <before> pods Ready, una entrada en `volumeClaimTemplates` y, por lo demás, los ajustes por defecto. Lo escalas a <after> y esperas. ¿Cuántos claims hay entonces?
+  es: El StatefulSet `<app>` tiene <before> pods listos, una entrada en `volumeClaimTemplates` y, por lo demás, los ajustes por defecto. Lo escalas a <after> y esperas. ¿Cuántos claims hay entonces?
 options:
   one: { en: 1 claim, es: 1 claim, shows: "claims: 1" }
   two: { en: 2 claims, es: 2 claims, shows: "claims: 2" }

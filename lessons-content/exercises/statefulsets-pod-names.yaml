@@ -55,7 +55,7 @@ hints:
   - en: A pod gets its name from the headless Service that the StatefulSet's `serviceName` names, if that Service selects the pod.
     es: Un pod recibe su nombre del Service headless que figura en el `serviceName` del StatefulSet, si ese Service selecciona el pod.
   - en: Compare `service.yaml` with `serviceName` and the labels in `kubectl get statefulset <app> -o yaml`. Correct the file, and apply it. DNS may take 30 seconds.
-    es: Compara `service.yaml` con el `serviceName` y los labels de `kubectl get statefulset <app> -o yaml`. Corrige el archivo y aplícalo. El DNS puede tardar 30 segundos.
+    es: Compara `service.yaml` con el `serviceName` y las etiquetas de `kubectl get statefulset <app> -o yaml`. Corrige el archivo y aplícalo. El DNS puede tardar 30 segundos.
 solutions:
   - |
     cat service.yaml

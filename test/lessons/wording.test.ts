@@ -26,8 +26,6 @@ const spanish = [
 /** Dictionaries that had an unwanted word before this test read them. Remove an entry when its sentence is reworded. */
 const TO_REWORD: Readonly<Record<string, string>> = {
   'src/lessons/goals/words-es.ts': 'pod estático',
-  'src/ui/pictures/close-ups/kubelet/words.ts': 'pod estático',
-  'src/ui/tutor/modes/project/words.ts': 'anew',
 };
 
 /** Matches whole words; `\b` would treat ñ and accented letters as word boundaries. */

@@ -21,7 +21,7 @@ world:
     - { at: 60s, clock: "14:10", fault: partition, hosts: [west-cp-1, west-node-1] }
     - { at: 80s, clock: "14:20" }
 picture: [laptop, dns/tickets.example.org, service/tickets]
-marks: { at: dns, en: no health check; half go to unreachable west, es: "sin chequeo; la mitad va a west, inalcanzable" }
+marks: { at: dns, en: no health check; half go to unreachable west, es: "sin chequeo: la mitad va a west, inalcanzable" }
 changeLog:
   - { en: "14:10 network provider: an excavator cut a cable in the west; repair expected tonight", es: "14:10 proveedor de red: una excavadora cortó un cable en el oeste; lo reparan esta noche" }
 steps:

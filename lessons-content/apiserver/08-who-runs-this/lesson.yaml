@@ -16,7 +16,7 @@ world:
     - { at: 2s, clock: "18:30", run: "kubectl patch deployment orders -p '{\"spec\":{\"template\":{\"spec\":{\"securityContext\":{\"runAsNonRoot\":true}}}}}'" }
     - { at: 20s, clock: "05:10" }
 picture: [node-1, service/orders]
-marks: { at: deployment/orders, en: "root image, but runAsNonRoot", es: imagen root con runAsNonRoot }
+marks: { at: deployment/orders, en: "root image, but runAsNonRoot", es: su imagen usa root pese a runAsNonRoot }
 changeLog:
   - { en: "18:30 orders: added a security rule that the insurer asked for", es: "18:30 orders: añadida una regla de seguridad que pidió la aseguradora" }
 steps:

@@ -26,7 +26,7 @@ world:
 picture: [control-plane]
 marks:
   - { at: cp-1/kube-apiserver, goal: readable, en: lacks key1 for old Secrets, es: falta key1 para descifrar }
-  - { at: etcd, goal: rotated, en: older Secrets still use key1, es: Secrets viejos aún usan key1 }
+  - { at: etcd, goal: rotated, en: older Secrets still use key1, es: los Secrets viejos aún usan key1 }
 changeLog:
   - { en: "Tue 02:00 nightly backup of the configuration to /var/backups on cp-1", es: "mar 02:00 copia nocturna de la configuración en /var/backups de cp-1" }
   - { en: "Tue 09:00 yearly change of the key that encrypts Secrets", es: "mar 09:00 cambio anual de la clave que cifra los Secrets" }

@@ -25,7 +25,7 @@ world:
         ssh cp-1 'etcdctl put /prices/bread 3.20; etcdctl del /prices/cake; etcdctl put /prices/tea 2.10; etcdctl put /prices/tea 1.90; etcdctl put /prices/jam 3.50
         etcdctl compaction $(etcdctl put /prices/juice 2.40 -w json | grep -oE "\"revision\":[0-9]+" | grep -oE "[0-9]+")'
 picture: [close-up/etcd, revisions]
-marks: { at: etcd, en: watched revision is compacted, es: su revisión fue compactada }
+marks: { at: etcd, en: watched revision is compacted, es: su revisión ya se compactó }
 changeLog:
   - { en: "Saturday: the script that copies /prices to /window crashed", es: "sábado: se cayó el script que copia /prices a /window" }
   - { en: "Monday: script restarted; it exits at once", es: "lunes: script reiniciado; termina al instante" }

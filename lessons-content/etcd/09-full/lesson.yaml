@@ -20,7 +20,7 @@ world:
     - { at: 45s, clock: "Mon 09:00", run: "seq 60000 > catalog; seq 5000 > prices; seq 700 > stock; for name in catalog prices stock; do kubectl create configmap $name --from-file=$name; rm $name; done" }
     - { at: 46s, clock: "Tue 11:20", run: "stamp() { for run in $(seq $2); do kubectl annotate configmap $1 --overwrite exporter-run=$run || break; done; }; stamp catalog 21; stamp prices 4; stamp stock 60" }
 picture: [control-plane]
-marks: { at: etcd, en: old revisions fill its quota, es: revisiones viejas lo llenan }
+marks: { at: etcd, en: old revisions fill its quota, es: lleno de revisiones viejas }
 changeLog:
   - { en: "Monday: the exporter now records each run in the ConfigMap catalog", es: "lunes: el exporter ahora anota cada ejecución en el ConfigMap catalog" }
   - { en: "Tuesday, 11:20: deployments start to fail", es: "martes, 11:20: empiezan a fallar los despliegues" }

@@ -22,10 +22,10 @@ world:
     - { at: 92s, clock: "Fri 17:00" }
 picture: [pod/client, "cause:dns", deployment/web]
 marks:
-  - { at: service/kube-system/kube-dns, goal: shop, en: selector matches no pod, es: el selector no halla pods }
+  - { at: service/kube-system/kube-dns, goal: shop, en: selector matches no pod, es: el selector no encuentra pods }
   - { at: cp-1/kube-controller-manager, goal: scaled, en: controller-manager has a bad flag, es: "controller-manager: flag erróneo" }
 changeLog:
-  - { en: "16:05 kube-system: labels made consistent", es: "16:05 kube-system: labels unificados" }
+  - { en: "16:05 kube-system: labels made consistent", es: "16:05 kube-system: etiquetas unificadas" }
   - { en: "16:30 cp-1: slow nodes get 90 seconds to report instead of 50", es: "16:30 cp-1: los nodos lentos tienen 90 segundos para informar, en vez de 50" }
   - { en: "16:50 web: scaled from 3 to 5 for the weekend", es: "16:50 web: de 3 a 5 réplicas para el fin de semana" }
 steps:

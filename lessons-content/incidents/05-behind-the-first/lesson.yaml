@@ -21,7 +21,7 @@ world:
     - { at: 60s, clock: "10:55", run: "kubectl get pods" }
 picture: [pod/client, "cause:dns", service/web]
 marks:
-  - { at: dns, goal: names, en: may not list EndpointSlices, es: "sin permiso: EndpointSlices" }
+  - { at: dns, goal: names, en: may not list EndpointSlices, es: "no puede ver EndpointSlices" }
   - { at: service/web, goal: reachable, en: "pods use port 80, not 8080", es: "los pods usan 80, no 8080" }
 changeLog:
   - { en: "10:30 security review: permissions that seemed unused removed", es: "10:30 revisión de seguridad: retirados los permisos que parecían no usarse" }

@@ -16,7 +16,7 @@ world:
   settle: 10s
   breaks: [{ at: 180s, run: "kubectl scale deployment search --replicas=5" }]
 picture: [deployment/search, nodes, "cause:cronjob/new-index"]
-marks: { at: cronjob/new-index, en: stuck Jobs pile up and reserve all CPU, es: Jobs atascados se acumulan y reservan la CPU }
+marks: { at: cronjob/new-index, en: stuck Jobs pile up and reserve all CPU, es: se acumulan Jobs atascados que reservan la CPU }
 changeLog:
   - { en: "last week: a third worker node, because search had no room", es: "la semana pasada: un tercer nodo, porque search no tenía espacio" }
   - { en: "07:59 new-index: rebuilds the list of books every minute; each book can be sold only once", es: "07:59 new-index: rehace la lista de libros cada minuto; cada libro se vende una sola vez" }

@@ -22,7 +22,7 @@ world:
     - { at: 95s, run: "kubectl delete pod orders-0 --wait=false" }
     - { at: 103s, run: "kubectl delete pod orders-0 --force --grace-period=0" }
 picture: [machines, statefulset/orders]
-marks: { at: node-2/kubelet, en: hangs; orders-0 runs twice, es: colgado; orders-0 doble }
+marks: { at: node-2/kubelet, en: hangs; orders-0 runs twice, es: colgado; hay dos orders-0 }
 changeLog:
   - { en: "13:10 node-2: does not answer; somebody looks at it this afternoon", es: "13:10 node-2: no contesta; alguien lo mirará esta tarde" }
   - { en: "13:11 orders-0: hung in Terminating; removed with --force, runs again on another node", es: "13:11 orders-0: se quedó en Terminating; eliminado con --force, ya corre en otro nodo" }

@@ -25,7 +25,7 @@ world:
 picture: [deployment/orders, nodes, "cause:deployment/kube-system/node-sync"]
 marks:
   - { at: deployment/kube-system/node-sync, goal: gone, en: intruder takes the CPU, es: un intruso ocupa la CPU }
-  - { at: clusterrolebinding/dashboard-shows-everything, goal: closed, en: open dashboard is cluster-admin, es: dashboard abierto y cluster-admin }
+  - { at: clusterrolebinding/dashboard-shows-everything, goal: closed, en: open dashboard is cluster-admin, es: dashboard abierto con cluster-admin }
 changeLog:
   - { en: "Mon 17:20 dashboard: a page where new colleagues can look at the cluster", es: "lun 17:20 dashboard: una página para que los compañeros nuevos puedan mirar el clúster" }
   - { en: "Tue 09:05 orders: three more pods for Mother's Day", es: "mar 09:05 orders: tres pods más por el Día de la Madre" }

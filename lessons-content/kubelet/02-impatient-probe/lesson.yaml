@@ -20,7 +20,7 @@ world:
   settle: 20s
   manifests: [shop.yaml]
 picture: [chart/container, deployment/shop]
-marks: { at: deployment/shop, en: liveness probe waits 20 s; start takes 30, es: liveness espera 20 s; arrancar tarda 30 }
+marks: { at: deployment/shop, en: liveness probe waits 20 s; start takes 30, es: la sonda da 20 s; arrancar tarda 30 }
 steps:
   - { id: look, show: [cluster, shell], ask: { options: [program, readiness, liveness], answer: liveness, observeAt: events, shownBy: ["failed liveness probe"] } }
   - { id: events }

@@ -19,7 +19,7 @@ world:
     - { at: 120s, clock: "12:10", run: "kubectl get pods" }
 picture: [deployment/waiter, deployment/card, configmap/menu]
 marks:
-  - { at: deployment/waiter, goal: waiter, en: env keeps the old value, es: env guarda el valor viejo }
+  - { at: deployment/waiter, goal: waiter, en: env keeps the old value, es: su variable guarda el valor viejo }
   - { at: deployment/card, goal: card, en: subPath keeps the old file, es: subPath guarda el archivo viejo }
 changeLog:
   - { en: "11:30 menu: the soup costs 5 instead of 4", es: "11:30 menu: la sopa cuesta 5 en lugar de 4" }

@@ -19,7 +19,7 @@ world:
   breaks:
     - { at: 15s, clock: "14:00", run: "kubectl scale deployment orders --replicas=0" }
 picture: [deployment/cafe, close-up/kubelet]
-marks: { at: deployment/cafe, en: "liveness probe calls orders, which is off", es: "su liveness llama a orders, que está apagado" }
+marks: { at: deployment/cafe, en: "liveness probe calls orders, which is off", es: "su sonda llama a orders, que está apagado" }
 changeLog:
   - { en: "14:00 orders: closed for an hour, its database is being moved; announced and agreed", es: "14:00 orders: cerrado una hora, se está mudando su base de datos; avisado y acordado" }
 steps:

@@ -20,7 +20,7 @@ world:
     - { at: 50s, clock: "10:00", run: "kubectl get pods" }
   files: [models.yaml, till.yaml]
 picture: [machines, deployment/till]
-marks: { at: node-2/kubelet, en: pulls one image at a time, es: baja una imagen cada vez }
+marks: { at: node-2/kubelet, en: pulls one image at a time, es: solo una descarga a la vez }
 changeLog:
   - { en: "09:40 science: eight language models to be compared, on the node with the graphics card", es: "09:40 science: ocho modelos de lenguaje por comparar, en el nodo de la tarjeta gráfica" }
   - { en: "09:50 till: installed on node-2, where the receipt printer is", es: "09:50 till: la caja, instalada en node-2, donde está la impresora de tickets" }

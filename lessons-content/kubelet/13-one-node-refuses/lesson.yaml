@@ -21,7 +21,7 @@ world:
 picture: [machines, daemonset/guide]
 marks: { at: node/node-3, en: seccomp profile guide.json is missing, es: falta el perfil seccomp guide.json }
 changeLog:
-  - { en: "10:00 node-3: new disk, machine installed again, back in the cluster, Ready", es: "10:00 node-3: disco nuevo, máquina reinstalada, de vuelta en el clúster, Ready" }
+  - { en: "10:00 node-3: new disk, machine installed again, back in the cluster, Ready", es: "10:00 node-3: disco nuevo, máquina reinstalada, de vuelta en el clúster y lista" }
   - { en: "14:20 guide: now on every node, with the stricter rules of the security team", es: "14:20 guide: ahora en todos los nodos, con las reglas más estrictas del equipo de seguridad" }
 steps:
   - { id: look, show: [cluster, shell] }

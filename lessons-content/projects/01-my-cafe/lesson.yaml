@@ -61,13 +61,13 @@ steps:
           within: 60s
           failure:
             en: No pod of the café became Ready within a minute.
-            es: Ningún pod del café llegó a estar Ready en un minuto.
+            es: Ningún pod del café llegó a estar listo en un minuto.
         - &answers
           expect: { reach: { from: pod/client, to: "http://cafe/", says: '"message"' } }
           within: 8s
           failure:
             en: The pods are Ready, but http://cafe/ does not show podinfo's page. The Service must lead its port 80 to the targetPort on which podinfo listens, 9898.
-            es: Los pods están Ready, pero http://cafe/ no muestra la página de podinfo. El Service debe llevar su port 80 al targetPort en el que escucha podinfo, 9898.
+            es: Los pods están listos, pero http://cafe/ no muestra la página de podinfo. El Service debe llevar su port 80 al targetPort en el que escucha podinfo, 9898.
         - doing: { en: Its pods are deleted, es: Se borran sus pods }
           run: kubectl delete pods -l '<selector>' --grace-period=1
           expect: { reach: { from: pod/client, to: "http://cafe/", says: '"message"' } }
@@ -189,7 +189,7 @@ steps:
         - lost: 0
           failure:
             en: A version that never starts was not held back. The probe must really ask the program, and an old pod must stay until a new one is Ready.
-            es: No se frenó una versión que nunca arranca. La sonda debe preguntar de verdad al programa, y un pod anterior debe quedarse hasta que uno nuevo esté Ready.
+            es: No se frenó una versión que nunca arranca. La sonda debe preguntar de verdad al programa, y un pod anterior debe quedarse hasta que uno nuevo esté listo.
         - *customer
         - doing: { en: A version that leaks memory is released, es: Se publica una versión con una fuga de memoria }
           run: |
@@ -232,7 +232,7 @@ steps:
           expect: { podsReady: { selector: <db>, count: 1 } }
           failure:
             en: No pod that the Service db selects (<db>) became Ready within a minute.
-            es: Ningún pod de los que selecciona el Service db (<db>) llegó a estar Ready en un minuto.
+            es: Ningún pod de los que selecciona el Service db (<db>) llegó a estar listo en un minuto.
         - run: |
             kubectl get pods -l '<db>' -o json | jq -r '.items | select(length > 1 or any(.[].spec.containers[]; .image | contains("podinfo"))) | map(.metadata.name) | join(", ")' > /tmp/pods
             if [ -s /tmp/pods ]; then cat /tmp/pods >&2; exit 1; fi
@@ -245,7 +245,7 @@ steps:
           keep: pong
           failure:
             en: The database's pod is Ready, but Redis does not answer at db:6379. Check port and targetPort of the Service db.
-            es: El pod de la base de datos está Ready, pero Redis no responde en db:6379. Revisa port y targetPort del Service db.
+            es: El pod de la base de datos está listo, pero Redis no responde en db:6379. Revisa port y targetPort del Service db.
         - run: echo '<pong>' | grep -q NOAUTH
           failure:
             en: The database answers anybody, without a password. Its container needs the args --requirepass and $(DB_PASSWORD).
@@ -267,7 +267,7 @@ steps:
           expect: { podsReady: { selector: <db>, count: 1 } }
           failure:
             en: The database's pod was deleted, and no new one became Ready. It needs a Deployment or a StatefulSet.
-            es: Se borró el pod de la base de datos y ninguno nuevo llegó a estar Ready. Necesita un Deployment o un StatefulSet.
+            es: Se borró el pod de la base de datos y ninguno nuevo llegó a estar listo. Necesita un Deployment o un StatefulSet.
         # The DNS keeps the old address of a StatefulSet's pod for 30 s.
         - expect: { reach: { from: pod/client, to: "http://cafe/cache/<table>", says: 2 <order> } }
           within: 45s
@@ -409,7 +409,7 @@ steps:
         - lost: 3
           failure:
             en: The drain evicted every pod of the café before a new one was Ready. One must stay, which takes a second replica and a PodDisruptionBudget that selects <selector>.
-            es: El drenaje desalojó todos los pods del café antes de que uno nuevo estuviera Ready. Uno debe quedarse, y eso requiere una segunda réplica y un PodDisruptionBudget que seleccione <selector>.
+            es: El drenaje desalojó todos los pods del café antes de que uno nuevo estuviera listo. Uno debe quedarse, y eso requiere una segunda réplica y un PodDisruptionBudget que seleccione <selector>.
         - expect: { reach: { from: pod/client, to: "http://<address>/cache/<table>", says: 2 <order> } }
           failure:
             en: node-1 is back, but the order "2 <order>" from before the drain is not. Is /data of the database on a claim?
@@ -430,6 +430,6 @@ steps:
           within: 240s
           failure:
             en: <node> lost power, and three customers gave up. The café needs a Ready pod on another node; do your manifests keep its pods together?
-            es: <node> se apagó y tres clientes se rindieron. El café necesita un pod Ready en otro nodo; ¿tus manifiestos mantienen juntos sus pods?
+            es: <node> se apagó y tres clientes se rindieron. El café necesita un pod listo en otro nodo; ¿tus manifiestos mantienen juntos sus pods?
 
   - { id: yours }

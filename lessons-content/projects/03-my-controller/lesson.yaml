@@ -160,7 +160,7 @@ steps:
       trial:
         - *empty
         # The oldest and the newest pods run without being Ready, so no order by age or phase keeps the right ones.
-        - doing: { en: "The ReplicaSet grows, and some pods never get Ready", es: El ReplicaSet crece y algunos pods nunca están Ready }
+        - doing: { en: "The ReplicaSet grows, and some pods never get Ready", es: El ReplicaSet crece y algunos pods nunca están listos }
           start: true
           run: "replicaset <shop> 1 0 'readinessGates: [{conditionType: example.com/warm}]'"
           until: has <shop> -ge 1
@@ -196,7 +196,7 @@ steps:
           keep: have
           failure:
             en: <shop> was scaled from 5 pods to <want>. Only <want> of them were Ready, and you kept <have> of those.
-            es: <shop> pasó de 5 pods a <want>. Solo <want> estaban Ready, y de esos conservaste <have>.
+            es: <shop> pasó de 5 pods a <want>. Solo <want> estaban listos, y de esos conservaste <have>.
         - doing: { en: The ReplicaSet is scaled to zero, es: El ReplicaSet se reduce a cero }
           run: scale <shop> 0
           until: has <shop> -eq 0
@@ -401,8 +401,8 @@ steps:
           within: 15s
           failure:
             en: "The new version of Deployment <shop> is Running, but fails its readiness probe. Good pods left: <have> of 2. Its status says: replicas <all>, updated <updated>, ready <ready>, available <available>, instead of 3, 1, 2 and 2."
-            es: "La versión nueva del Deployment <shop> está Running, pero falla su readiness probe. Pods buenos que quedan: <have> de 2. Su status dice: replicas <all>, updated <updated>, ready <ready>, available <available>, en vez de 3, 1, 2 y 2."
-        - doing: { en: "A pod stops being Ready, although its container is", es: "Un pod deja de estar Ready, aunque su contenedor lo está" }
+            es: "La versión nueva del Deployment <shop> está Running, pero falla su sonda de readiness. Pods buenos que quedan: <have> de 2. Su status dice: replicas <all>, updated <updated>, ready <ready>, available <available>, en vez de 3, 1, 2 y 2."
+        - doing: { en: "A pod stops being Ready, although its container is", es: "Un pod deja de estar listo, aunque su contenedor lo está" }
           run: "replicaset <mail> 1 0 'readinessGates: [{conditionType: example.com/warm}]'"
           until: has <mail> -ge 1 status.phase=Running
           within: 30s
@@ -478,7 +478,7 @@ steps:
           within: 45s
           failure:
             en: "<shop> was never scaled down, so these numbers must be equal. Pods wanted: <round>. With its labels: <have>. With it as their owner: <owned>. Ready in its status: <ready>. Created in all: <made>."
-            es: "<shop> nunca se redujo, así que estos números deben ser iguales. Pods que pide: <round>. Con sus etiquetas: <have>. Con él como dueño: <owned>. Ready en su status: <ready>. Creados en total: <made>."
+            es: "<shop> nunca se redujo, así que estos números deben ser iguales. Pods que pide: <round>. Con sus etiquetas: <have>. Con él como dueño: <owned>. Listos según su status: <ready>. Creados en total: <made>."
         - doing: { en: Each of your program's reads fails once, es: Cada lectura de tu programa falla una vez }
           run: kubectl delete replicaset <shop>; sleep 2; mark; replicaset <blog> 1
           until: settled <blog> 1
@@ -486,7 +486,7 @@ steps:
           within: 45s
           failure:
             en: "ReplicaSet <blog> is new. Pods wanted: 1. With its labels: <have>. With it as their owner: <owned>. Ready in its status: <ready>."
-            es: "El ReplicaSet <blog> es nuevo. Pods que pide: 1. Con sus etiquetas: <have>. Con él como dueño: <owned>. Ready en su status: <ready>."
+            es: "El ReplicaSet <blog> es nuevo. Pods que pide: 1. Con sus etiquetas: <have>. Con él como dueño: <owned>. Listos según su status: <ready>."
         - failReads: 6
           run: scale <blog> $((<round> + 1))
           until: wanted=$((<round> + 1)); echo $wanted; created $wanted || true; settled <blog> $wanted; test $made = $wanted
@@ -494,7 +494,7 @@ steps:
           within: 45s
           failure: &equal
             en: "<blog> was never scaled down, so these numbers must be equal. Pods wanted: <wanted>. With its labels: <have>. With it as their owner: <owned>. Ready in its status: <ready>. Created in all: <made>."
-            es: "<blog> nunca se redujo, así que estos números deben ser iguales. Pods que pide: <wanted>. Con sus etiquetas: <have>. Con él como dueño: <owned>. Ready en su status: <ready>. Creados en total: <made>."
+            es: "<blog> nunca se redujo, así que estos números deben ser iguales. Pods que pide: <wanted>. Con sus etiquetas: <have>. Con él como dueño: <owned>. Listos según su status: <ready>. Creados en total: <made>."
         # A program with a cache reads only when it starts, which is 10 s after a kill.
         - doing: { en: "Your program restarts, and a read fails", es: Tu programa se reinicia y falla una lectura }
           failReads: 3
@@ -529,7 +529,7 @@ steps:
           within: 35s
           failure:
             en: "The only pod of <chat> became Ready. The ReplicaSet's status says: replicas <all>, ready <ready>, available <available>."
-            es: "El único pod de <chat> pasó a Ready. El status del ReplicaSet dice: replicas <all>, ready <ready>, available <available>."
+            es: "El único pod de <chat> pasó a estar listo. El status del ReplicaSet dice: replicas <all>, ready <ready>, available <available>."
         - failWrites: 2
           run: scale <chat> $((<round> + 1))
           until: echo $((<round> + 1)); has <chat> -eq $((<round> + 1))
@@ -566,7 +566,7 @@ steps:
           keep: have owned ready
           failure:
             en: "The API server restarted, and a pod of <blog> was deleted. Pods wanted: <wanted>. With its labels: <have>. With it as their owner: <owned>. Ready in its status: <ready>."
-            es: "El API server se reinició y se borró un pod de <blog>. Pods que pide: <wanted>. Con sus etiquetas: <have>. Con él como dueño: <owned>. Ready en su status: <ready>."
+            es: "El API server se reinició y se borró un pod de <blog>. Pods que pide: <wanted>. Con sus etiquetas: <have>. Con él como dueño: <owned>. Listos según su status: <ready>."
         # It comes before the other new one, by name and by age.
         - doing: { en: The API server refuses the pods of one ReplicaSet, es: El API server rechaza los pods de un ReplicaSet }
           run: "replicaset a-<mail> 1 0 'serviceAccountName: <mail>'; sleep 1; replicaset <wiki> 1"
@@ -574,7 +574,7 @@ steps:
           keep: have owned ready
           failure:
             en: "After the API server restarted, two ReplicaSets were created: a-<mail>, whose pods are refused, and <wiki>, which still waits. Pods wanted: 1. With its labels: <have>. With it as their owner: <owned>. Ready in its status: <ready>."
-            es: "Tras reiniciarse el API server, se crearon dos ReplicaSets: a-<mail>, cuyos pods se rechazan, y <wiki>, que sigue esperando. Pods que pide: 1. Con sus etiquetas: <have>. Con él como dueño: <owned>. Ready en su status: <ready>."
+            es: "Tras reiniciarse el API server, se crearon dos ReplicaSets: a-<mail>, cuyos pods se rechazan, y <wiki>, que sigue esperando. Pods que pide: 1. Con sus etiquetas: <have>. Con él como dueño: <owned>. Listos según su status: <ready>."
         - run: reports replicaset/a-<mail> '0 0 0 0'
           keep: all updated ready available
           failure:

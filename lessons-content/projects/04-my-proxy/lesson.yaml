@@ -111,7 +111,7 @@ steps:
           within: 25s
           failure:
             en: The Service <shop> has a Ready pod, but after 25 s the client gets no answer from <address>. See ssh node-1 iptables-save.
-            es: El Service <shop> tiene un pod Ready, pero tras 25 s el cliente no recibe respuesta de <address>. Mira ssh node-1 iptables-save.
+            es: El Service <shop> tiene un pod listo, pero tras 25 s el cliente no recibe respuesta de <address>. Mira ssh node-1 iptables-save.
         - doing: { en: Its pod is replaced, es: Se reemplaza su pod }
           run: kubectl delete pod -l app=<shop>
           until: answers <address>
@@ -174,21 +174,21 @@ steps:
 
   - id: ready
     stage:
-      title: { en: Only pods that are Ready, es: Solo los pods que están Ready }
+      title: { en: Only pods that are Ready, es: Solo los pods que están listos }
       hints: [{ say: filter }, { say: column }]
       trial:
         - run: prepare
         - *appears
         - *reaches
         # Once a later Service works, the proxy has seen the new pod, however slow its loop is.
-        - doing: { en: A new pod is not Ready yet, es: Un pod nuevo aún no está Ready }
+        - doing: { en: A new pod is not Ready yet, es: Un pod nuevo aún no está listo }
           run: cold_pod <shop>; sleep 1; twin <shop> <blog>
           keep: other
         - until: answers <other>
           within: 25s
           failure:
             en: The new Service <blog> has one pod that is Ready and one that is not. After 25 s, the client gets no answer from <other>.
-            es: El nuevo Service <blog> tiene un pod que está Ready y otro que no. Tras 25 s, el cliente no recibe respuesta de <other>.
+            es: El nuevo Service <blog> tiene un pod que está listo y otro que no. Tras 25 s, el cliente no recibe respuesta de <other>.
         - run: |
             ask <address> 40 > /tmp/answers
             count=$(grep -c <shop>-new /tmp/answers || true)
@@ -197,26 +197,26 @@ steps:
           keep: count lost
           failure:
             en: The pod <shop>-new is not Ready, and yet it got <count> of 40 requests to <address>.
-            es: El pod <shop>-new no está Ready y aun así recibió <count> de 40 peticiones a <address>.
+            es: El pod <shop>-new no está listo y aun así recibió <count> de 40 peticiones a <address>.
         - run: test <lost> -le 10
           failure:
             en: <shop> has one pod that is Ready and one that is not. <lost> of 40 requests to <address> got no answer.
-            es: <shop> tiene un pod que está Ready y otro que no. <lost> de 40 peticiones a <address> no tuvieron respuesta.
-        - doing: { en: It becomes Ready, es: Pasa a estar Ready }
+            es: <shop> tiene un pod que está listo y otro que no. <lost> de 40 peticiones a <address> no tuvieron respuesta.
+        - doing: { en: It becomes Ready, es: Pasa a estar listo }
           run: set_warm <shop> True
           until: ask <address> 3 | grep -q <shop>-new
           within: 30s
           failure:
             en: The pod <shop>-new is Ready now, but it gets none of the requests to <address>.
-            es: El pod <shop>-new ya está Ready, pero no recibe ninguna de las peticiones a <address>.
-        - doing: { en: It stops being Ready, es: Deja de estar Ready }
+            es: El pod <shop>-new ya está listo, pero no recibe ninguna de las peticiones a <address>.
+        - doing: { en: It stops being Ready, es: Deja de estar listo }
           run: set_warm <shop> False
           wait: 3s
           until: test -z "$(ask <address> 15 | grep <shop>-new)"
           within: 30s
           failure:
             en: The pod <shop>-new is no longer Ready, but it still gets requests to <address>.
-            es: El pod <shop>-new ya no está Ready, pero sigue recibiendo peticiones a <address>.
+            es: El pod <shop>-new ya no está listo, pero sigue recibiendo peticiones a <address>.
 
   - id: atomic
     stage:
@@ -282,7 +282,7 @@ steps:
           within: 25s
           failure:
             en: The Services <shop> and <blog> share one pod, which is not Ready. The client must be refused at <address> and <other>, and at one of them it is not. <found>
-            es: Los Services <shop> y <blog> comparten un pod, que no está Ready. Al cliente se lo debe rechazar en <address> y en <other>, y en una de ellas no ocurre. <found>
+            es: Los Services <shop> y <blog> comparten un pod, que no está listo. Al cliente se lo debe rechazar en <address> y en <other>, y en una de ellas no ocurre. <found>
         # A Service without pods stays, on the port of the other's pod.
         - run: kubectl create service clusterip <mail> --tcp=80; set_warm <shop> True
         - *reaches
@@ -324,7 +324,7 @@ steps:
           within: 20s
           failure:
             en: <shop> has 2 Ready pods, but 6 requests to node-1:<nodeport> reached <count> of them.
-            es: <shop> tiene 2 pods Ready, pero 6 peticiones a node-1:<nodeport> llegaron a <count> de ellos.
+            es: <shop> tiene 2 pods listos, pero 6 peticiones a node-1:<nodeport> llegaron a <count> de ellos.
         - run: |
             pod=$(kubectl get pods -l app=<shop> --field-selector spec.nodeName=node-2 -o jsonpath='{.items[0].status.podIP}')
             echo "$pod"

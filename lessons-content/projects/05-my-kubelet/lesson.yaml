@@ -76,7 +76,7 @@ project:
       within: 45s
       failure: &silent
         en: node-1 must stay Ready, with a Lease younger than 50 s. It has Ready=<ready>, and its Lease was renewed <age> s ago.
-        es: node-1 debe seguir Ready, con un Lease de menos de 50 s. Tiene Ready=<ready>, y su Lease se renovó hace <age> s.
+        es: node-1 debe seguir listo, con un Lease de menos de 50 s. Tiene Ready=<ready>, y su Lease se renovó hace <age> s.
     - until: |
         for name in $(kubectl get pods --field-selector spec.nodeName=node-1 -o jsonpath='{.items[*].metadata.name}'); do
           set -- $(counts $name) $(reported $name)
@@ -263,7 +263,7 @@ steps:
           within: 60s
           failure:
             en: <shop> and <blog> are bound to node-1, and are not both Ready after a minute.
-            es: <shop> y <blog> están asignados a node-1, y después de un minuto no están Ready los dos.
+            es: <shop> y <blog> están asignados a node-1, y después de un minuto no están listos los dos.
         - run: ids <blog>
           keep: container
         - doing: { en: One is deleted, es: Se borra uno }

@@ -54,7 +54,7 @@ project:
       within: 60s
       failure:
         en: "cafe.yaml wants <want> pods. After a minute, <created> are created (replicaset.sh), <bound> have a node (scheduler.sh), and <ready> are Ready (the node's kubelet)."
-        es: "cafe.yaml pide <want> pods. Después de un minuto hay <created> creados (replicaset.sh), <bound> con nodo (scheduler.sh) y <ready> Ready (el kubelet del nodo)."
+        es: "cafe.yaml pide <want> pods. Después de un minuto hay <created> creados (replicaset.sh), <bound> con nodo (scheduler.sh) y <ready> listos (el kubelet del nodo)."
     - &answers
       until: |
         page <address> | grep -q '"message"' && exit
@@ -65,7 +65,7 @@ project:
       within: 25s
       failure:
         en: The pods are Ready, but <address>:80 does not show podinfo's page. The Service from cafe.yaml has the ports <ports>, and <endpoints> ready endpoints.
-        es: Los pods están Ready, pero <address>:80 no muestra la página de podinfo. El Service de cafe.yaml tiene los puertos <ports> y <endpoints> endpoints listos.
+        es: Los pods están listos, pero <address>:80 no muestra la página de podinfo. El Service de cafe.yaml tiene los puertos <ports> y <endpoints> endpoints listos.
 steps:
   - { id: welcome }
 
@@ -228,6 +228,6 @@ steps:
           within: 45s
           failure:
             en: "node-2 lost power 100 s ago. cafe.yaml wants <want> pods. Ready on node-1, the only worker that is left: <count>."
-            es: node-2 se apagó hace 100 s. cafe.yaml pide <want> pods y hay <count> Ready en node-1, el único worker que queda.
+            es: node-2 se apagó hace 100 s. cafe.yaml pide <want> pods y hay <count> listos en node-1, el único worker que queda.
 
   - { id: yours, picture: [stage, pod/client, service/cafe] }

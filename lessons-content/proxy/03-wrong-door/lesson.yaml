@@ -20,7 +20,7 @@ world:
 picture: [pod/client, service/web]
 marks: { at: service/web, en: "pods listen on 9090, not 8080", es: "los pods usan 9090, no 8080" }
 changeLog:
-  - { en: "11:00 web: version 2 rolled out, all pods Ready, rollout closed as a success", es: "11:00 web: versión 2 desplegada, todos los pods Ready, despliegue cerrado como un éxito" }
+  - { en: "11:00 web: version 2 rolled out, all pods Ready, rollout closed as a success", es: "11:00 web: versión 2 desplegada, todos los pods listos, despliegue cerrado como un éxito" }
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: fix, goals: [reachable] }

@@ -22,7 +22,7 @@ world:
     - { at: 14s, clock: "09:30", run: "kubectl apply -f coffee.yaml" }
     - { at: 18s, clock: "09:40" }
 picture: [laptop, pods/app=coffee, nodes]
-marks: { at: node-3/kube-proxy, en: old kube-proxy rule takes port 30080, es: regla vieja de kube-proxy toma el 30080 }
+marks: { at: node-3/kube-proxy, en: old kube-proxy rule takes port 30080, es: una regla vieja de kube-proxy ocupa el 30080 }
 changeLog:
   - { en: "09:10 node-3: now only for the kitchen; kube-proxy removed, it needs no Services", es: "09:10 node-3: ahora es solo para la cocina; se le quitó kube-proxy, no necesita Services" }
   - { en: "09:20 lottery: the draw is over, website deleted", es: "09:20 lottery: el sorteo terminó, sitio web borrado" }

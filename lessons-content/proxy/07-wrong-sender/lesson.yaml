@@ -20,7 +20,7 @@ world:
     - { at: 1s, run: "kubectl rollout restart daemonset kube-proxy -n kube-system" }
     - { at: 16s, clock: "09:00" }
 picture: [pod/reader-1, service/archive, "cause:configmap/kube-system/kube-proxy"]
-marks: { at: configmap/kube-system/kube-proxy, en: wrong range hides pod IPs, es: rango erróneo oculta las IP }
+marks: { at: configmap/kube-system/kube-proxy, en: wrong range hides pod IPs, es: su rango erróneo oculta las IP }
 changeLog:
   - { en: "07:30 network: the same settings for all clusters, copied from the town hall's", es: "07:30 red: los mismos ajustes para todos los clústeres, copiados del clúster del ayuntamiento" }
   - { en: "09:00 archive: opens; two of three readers are denied access", es: "09:00 archive: abre; a dos de los tres lectores les niega el acceso" }

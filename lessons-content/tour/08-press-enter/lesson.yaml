@@ -20,7 +20,7 @@ world:
   breaks:
     - { at: 5s, run: "kubectl cordon node-1 node-2 node-3" }
 picture: [machines, deployment/web]
-marks: { at: node/node-2, en: all workers are cordoned, es: cordon en todos los workers }
+marks: { at: node/node-2, en: all workers are cordoned, es: todos los workers acordonados }
 steps:
   - { id: enter, show: [cluster, shell], creates: [deployment/web] }
   - { id: predict, ask: { options: [none, three, starting], answer: none, observeAt: hops, shownBy: ["Scaled up replica set"] } }

@@ -161,7 +161,7 @@ ${ifGuided(`## suspect
 
 - **dns**: el nombre no se resuelve
 - **selector**: el Service no encuentra ningún pod
-- **pod**: los pods no están Ready
+- **pod**: los pods no están listos
 
 `)}## fix
 => ✎ Cómo debe quedar. No cómo se hace.
@@ -195,7 +195,7 @@ Reiniciaste los pods. Los nuevos llevan las mismas etiquetas: ¿los encuentra el
 ✎ Responde. Pero esos pods ya no pertenecen a ningún Deployment: si mueren, nadie los reemplaza.
 
 ## goal reachable
-El Service responde, desde los pods del Deployment.
+Que el Service responda, desde los pods del Deployment.
 `,
   };
 }

@@ -90,8 +90,8 @@ export const spanish: IncidentWords = {
       ? 'Encuentra la causa y repárala. Conserva los cambios que no hacen daño.'
       : 'Repara varias causas; una puede ocultar a otra. Conserva los cambios inocuos.',
   goals: {
-    served: 'Vuelve el servicio: se atiende a todos y nada queda expuesto.',
-    holds: 'El arreglo aguanta hasta mañana, y los cambios inocuos siguen.',
+    served: 'Que vuelva el servicio para todos, sin que nada quede expuesto.',
+    holds: 'Que el arreglo aguante hasta mañana, sin deshacer cambios inocuos.',
   },
 
   found: (symptom) =>
@@ -120,7 +120,7 @@ export const spanish: IncidentWords = {
       case 'content':
         return `La petición se completa, y ${at} da la respuesta equivocada.`;
       case 'pods': {
-        const states = { missing: 'no se crean', pending: 'no reciben nodo', unready: 'no llegan a estar Ready' };
+        const states = { missing: 'no se crean', pending: 'no reciben nodo', unready: 'no llegan a estar listos' };
         return `El despliegue se detiene en ${at}: sus pods nuevos ${states[hop.state]}.`;
       }
       case 'api':

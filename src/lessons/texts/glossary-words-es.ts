@@ -6,9 +6,9 @@ export const glossarySpanish: Readonly<Record<Term, string>> = {
   admission:
     'La última revisión de una petición antes de guardarla. Un plugin o un webhook de admisión puede cambiar el objeto o rechazarlo.',
   affinity:
-    'Un deseo o una regla del pod sobre dónde correr: cerca de ciertos nodos o pods, o lejos de ellos (anti-affinity).',
+    'Una preferencia o una regla del pod sobre dónde correr: cerca de ciertos nodos o pods, o lejos de ellos (anti-affinity).',
   annotation:
-    'Una nota en un objeto, para programas y personas. A diferencia de un label, no sirve para seleccionar objetos.',
+    'Una nota en un objeto, para programas y personas. A diferencia de una etiqueta, no sirve para seleccionar objetos.',
   'API server': 'La única puerta del clúster: revisa cada petición, y es el único programa que habla con etcd.',
   bridge: 'Un switch de red dentro de un nodo. Los pods de ese nodo se conectan a él, y por él se hablan.',
   certificate:
@@ -50,7 +50,7 @@ export const glossarySpanish: Readonly<Record<Term, string>> = {
   kubelet: 'El programa que, en cada nodo, arranca los contenedores de sus pods e informa de cómo están.',
   Kustomize:
     'Una parte de kubectl que genera manifiestos a partir de una base común y un overlay, que dice qué cambia.',
-  label: 'Un nombre con un valor en un objeto, como app=web. Los selectores encuentran objetos por sus labels.',
+  label: 'Un nombre con un valor en un objeto, como app=web. Los selectores encuentran objetos por sus etiquetas.',
   leader:
     'El miembro que decide mientras los demás lo siguen, tanto en etcd como entre varios schedulers o controller managers. Si muere, otro ocupa su lugar.',
   lease:
@@ -72,7 +72,7 @@ export const glossarySpanish: Readonly<Record<Term, string>> = {
   PersistentVolumeClaim: 'Una solicitud de almacenamiento. Se une a un PersistentVolume que cumpla lo pedido.',
   pod: 'Uno o varios contenedores que siempre corren juntos en un nodo y comparten una dirección. Es lo más pequeño que arranca Kubernetes.',
   'Pod Security':
-    'Compara cada pod nuevo con el nivel que indica un label de su namespace: privileged, baseline o restricted.',
+    'Compara cada pod nuevo con el nivel que indica una etiqueta de su namespace: privileged, baseline o restricted.',
   probe:
     'Una pregunta que el kubelet repite a un contenedor: ¿estás vivo (liveness)?, ¿puedes atender peticiones (readiness)?',
   quorum: 'Más de la mitad de los miembros. Sin quórum, etcd no acepta cambios.',
@@ -86,7 +86,7 @@ export const glossarySpanish: Readonly<Record<Term, string>> = {
   scheduler: 'Elige un nodo para cada pod nuevo.',
   Secret:
     'Como un ConfigMap, para contraseñas y claves. Solo está codificado, no cifrado, salvo que el clúster esté configurado para cifrarlo.',
-  selector: 'Una condición sobre los labels. Decide, por ejemplo, qué pods pertenecen a un Service.',
+  selector: 'Una condición sobre las etiquetas. Decide, por ejemplo, qué pods pertenecen a un Service.',
   Service: 'Un nombre y una dirección fijos para un grupo de pods que van y vienen.',
   ServiceAccount: 'La identidad con la que los programas de un pod hablan con el API server.',
   sidecar: 'Un contenedor que ayuda al principal de su pod, por ejemplo enviando sus logs a otro sitio.',
@@ -115,6 +115,7 @@ export const spanishNames: Readonly<Partial<Record<string, string>>> = {
   'headless Service': 'Service headless',
   image: 'imagen',
   'init container': 'contenedor de inicio',
+  label: 'etiqueta',
   leader: 'líder',
   manifest: 'manifiesto',
   'network namespace': 'namespace de red',
@@ -122,6 +123,7 @@ export const spanishNames: Readonly<Partial<Record<string, string>>> = {
   operator: 'operador',
   'overlay network': 'red overlay',
   'pause container': 'contenedor pause',
+  probe: 'sonda',
   replica: 'réplica',
   volume: 'volumen',
 };

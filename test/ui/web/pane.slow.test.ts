@@ -26,7 +26,7 @@ inBrowser(
     await learner.taps('Reloj');
     await learner.sees('Pausar');
     expect(await learner.page.evaluate(labels)).toBe(
-      'Inicio, Menú, Escena, Radiografía, Cronología, Traza, ¿Por qué?, Reloj, Pausar, Un evento, Lo próximo que importa, 10 s atrás, Más lento, Más rápido',
+      'Inicio, Menú, Dibujo, Radiografía, Cronología, Traza, ¿Por qué?, Reloj, Pausar, Un evento, Próximo suceso, 10 s atrás, Más lento, Más rápido',
     );
   },
 );

@@ -40,7 +40,7 @@ const spanish: typeof english = {
   noApi: '`kubectl` no puede cambiar nada.',
   hangs: 'El último rollout no termina.',
   brokenRule: (rule) => `Esta regla ya no se cumple: «${rule}».`,
-  order: 'Repara la causa. Conserva los datos, réplicas, probes, requests, límites y seguridad de antes del fallo.',
+  order: 'Repara la causa. Conserva los datos, réplicas, sondas, requests, límites y seguridad de antes del fallo.',
   rule: 'Restablece la regla.',
   api: '`kubectl` debe funcionar.',
   served: (requests, deployments) =>

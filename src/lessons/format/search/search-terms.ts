@@ -7,7 +7,7 @@ const stopWords = new Set(
   tus un una`.split(/\s+/),
 );
 
-/** The Spanish lessons keep these English names, but a learner may translate them. */
+/** A Spanish query finds these things by either name, whichever of the two the lessons use. */
 const englishStems = new Map([
   ['planificador', 'scheduler'],
   ['despliegu', 'deployment'],
@@ -17,6 +17,7 @@ const englishStems = new Map([
   ['toleranci', 'toleration'],
   ['dren', 'drain'],
   ['sond', 'prob'],
+  ['etiquet', 'label'],
   ['seguridad', 'securit'],
 ]);
 

@@ -42,7 +42,7 @@ const spanish: typeof english = {
   lacksOldRows: (page) => `${capital(page.es)} no tiene algunas de las entradas antiguas.`,
   lacksNewRow: (page) => `${capital(page.es)} no tiene una entrada que guardó un visitante.`,
   outOfService: (node) => `El nodo ${node} está fuera de servicio.`,
-  notReady: (name) => `${name} no está Ready.`,
+  notReady: (name) => `${name} no está listo.`,
   noNewPod: 'Un pod nuevo no arranca.',
 };
 

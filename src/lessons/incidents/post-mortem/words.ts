@@ -51,7 +51,7 @@ const spanish: typeof english = {
       `${ok} bien ${slow} lenta ${failed} falla ${change} tu cambio ${back} vuelve`,
     until: (visit, time) =>
       `${{ ok: 'atendidas', slow: 'lentas', failed: 'fallidas', none: 'sin datos' }[visit ?? 'none']} hasta ${time}`,
-    mixed: 'luego de todo',
+    mixed: 'después, de todo un poco',
     spoken: (periods, changes) => `Peticiones: ${periods}.${changes === '' ? '' : ` Tus cambios: en ${changes}.`}`,
   },
   restored: (time, lost, slow) =>

@@ -99,7 +99,7 @@ const spanish: typeof english = {
   empty: (key) => `${key} está vacío. Dale un valor, o campos con sangría debajo.`,
   required: (field) => `falta ${field}.`,
   invalidName: 'en ese nombre usa minúsculas, dígitos y `-`.',
-  selectorMismatch: 'los labels de `selector.matchLabels` tienen que estar también en `template.metadata.labels`.',
+  selectorMismatch: 'las etiquetas de `selector.matchLabels` tienen que estar también en `template.metadata.labels`.',
   noVolumes: (name) =>
     `este pod no tiene \`volumes\`. Pon el montaje en el manifiesto que tiene el volumen ${name} o, si no hay ninguno, añade aquí el volumen.`,
   noVolume: (name, others) =>

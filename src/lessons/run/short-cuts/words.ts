@@ -50,7 +50,7 @@ const spanish: typeof english = {
     `Borraste ${name} y lo creaste de nuevo. Tiene otra IP de clúster, y los clientes que conservan la anterior fallan.`,
   newClaim: (name) => `Borraste ${name} y lo creaste de nuevo. Tiene otro volumen, sin los datos de antes.`,
   impostor: (pod) =>
-    `El pod ${pod} tiene los labels de los de verdad, pero no pertenece a ningún controlador: si se pierde, nadie lo reemplaza.`,
+    `El pod ${pod} tiene las etiquetas de los pods de verdad, pero no pertenece a ningún controlador: si se pierde, nadie lo reemplaza.`,
   wideGrant: (subject, role, namespace) =>
     `Ahora ${subject} tiene el rol ${role} en ${namespace || 'todo el clúster'}, que permite mucho más de lo que necesita. Concede solo los verbos y recursos que usa.`,
   noPolicies: (kind, namespace) =>
@@ -58,7 +58,7 @@ const spanish: typeof english = {
   hugeLimit: (name, resource, limit) =>
     `El límite de ${resource} de ${name} es ${limit}, más de lo que tiene cualquier nodo, así que no limita nada.`,
   tinyRequest: (name, request) =>
-    `${name} solicita ${request} de memoria, menos de un megabyte, así que el scheduler no le reserva casi nada. Revisa la unidad.`,
+    `${name} pide ${request} de memoria, menos de un megabyte, así que el scheduler no le reserva casi nada. Revisa la unidad.`,
   hugeQuota: (name, field, value) =>
     `La cuota ${name} permite ${field}=${value}, así que los nodos pueden llenarse antes de que frene nada. Elige un valor cercano al necesario.`,
   slowProbe: (name, probe, minutes) =>
@@ -78,7 +78,7 @@ const spanish: typeof english = {
     `Tras un reinicio en una copia de tu clúster, ${outcome}. Aun así, tu arreglo puede estar bien, porque ${trouble}.`,
   noNewPod: (workload) => `${workload} no pudo crear un pod nuevo`,
   newPodWithoutNode: (workload) => `un pod nuevo de ${workload} se quedó en Pending, sin nodo`,
-  newPodUnready: (workload) => `un pod nuevo de ${workload} seguía sin estar Ready a los dos minutos`,
+  newPodUnready: (workload) => `un pod nuevo de ${workload} seguía sin estar listo a los dos minutos`,
   newPodIn: (workload, status) => `un pod nuevo de ${workload} estaba en ${status} a los dos minutos`,
   goalsLost: (workloads) => `los pods nuevos de ${workloads} arrancaron, pero el objetivo dejó de cumplirse`,
   noPodStarts: 'tampoco arrancan otros pods nuevos',

@@ -80,7 +80,7 @@ const spanish: IdleWords = {
   noCustomMetrics:
     'nunca escala: nada sirve métricas personalizadas o externas, ni siquiera en el clúster lab. Instala Prometheus y prometheus-adapter, o escala por CPU',
   notScaling: (reason) => `nunca escala${reason && `: ${reason}`}`,
-  setRequests: 'Indica lo que solicita cada contenedor, por ejemplo con `kubectl set resources … --requests=cpu=100m`',
+  setRequests: 'Indica lo que pide cada contenedor, por ejemplo con `kubectl set resources … --requests=cpu=100m`',
 
   noController: (definition) =>
     `solo se guarda: ningún controlador observa ${definition}, y la imagen propia de un operador no se ejecuta aquí. Si debe tener un efecto, muéstralo con comandos`,

@@ -108,7 +108,7 @@ const spanish: typeof english = {
   podStops: 'no se mantiene en marcha',
   podEnded: (what, reason, exitCode) => `${what} (${reason}, código de salida ${exitCode})`,
   logEndsWith: 'su log termina con',
-  noScheduler: (name) => `no hay ningún planificador llamado ${name}. Inicia uno, o quita schedulerName`,
+  noScheduler: (name) => `no hay ningún scheduler llamado ${name}. Inicia uno, o quita schedulerName`,
   neverReady: 'nunca llega a estar listo',
   neverStarts: (status) => `nunca arranca (${status})`,
 
@@ -116,7 +116,7 @@ const spanish: typeof english = {
   noSuchObject: 'ese objeto no existe en ningún momento',
   noSuchEntry: (meant) => `esa entrada no existe${meant ? `; ¿quisiste decir ${meant}?` : ''}`,
   noSuchPicture: (known) => `ese dibujo no existe; usa ${known} o chart/PROGRAMA`,
-  slowlyWithoutCloseUp: 'slowly no tiene efecto; añade un close-up al dibujo',
+  slowlyWithoutCloseUp: 'slowly no tiene efecto; añade al dibujo una vista de cerca (close-up)',
 };
 
 export const inBoth = localizer({ en: english, es: spanish });

@@ -136,7 +136,7 @@ Abre esa dirección en otra pestaña, copia su texto, pégalo en \`nano ${file}\
   undecided: (pod) =>
     `Ningún scheduler recuerda una decisión sobre ${pod}: se asignó hace demasiado, eligió él mismo su nodo o todavía no le ha tocado.`,
   decided: (pod, node, attempt, at) =>
-    `${pod}: ${node === '' ? 'a ninguna parte' : `a ${node}`}, intento ${attempt}, en ${at}`,
+    `${pod}: ${node === '' ? 'sin nodo' : `a ${node}`}, intento ${attempt}, en ${at}`,
   allFilters: (count) => `los ${count}`,
   skipped: (plugins) => `Omitidos para este pod: ${plugins}`,
   makesRoom: (node, victims) => `Se hará espacio en ${node}${victims === '' ? '' : `: tiene que irse ${victims}`}`,
@@ -153,7 +153,7 @@ explain TEMA        qué lo sustituyó y desde cuándo; los temas están abajo`,
       apis: 'versiones y tipos de la API',
       annotations: 'anotaciones',
       fields: 'campos',
-      others: 'órdenes, programas y proyectos',
+      others: 'comandos, programas y proyectos',
     },
     runsOn: (program, hosts, command) => `Aquí, ${program} corre en ${hosts}.\nTodos sus flags: ${command}`,
     near: (names) => `¿Querías decir: ${names}? explain enseña todos los temas.`,

@@ -34,10 +34,10 @@ const spanish: NoteWords = {
   readinessChanged: ({ container, pod, isReady }) =>
     `el contenedor ${container} del pod ${pod} ${isReady ? 'está' : 'no está'} listo`,
   containerEnded: ({ container, pod, how }) => `el contenedor ${container} del pod ${pod} terminó: ${how}`,
-  etcdBecameLeader: ({ term }) => `es el leader del term ${term}`,
-  etcdLostLeadership: ({ term }) => `ya no es el leader del term ${term}`,
+  etcdBecameLeader: ({ term }) => `es el líder del mandato ${term}`,
+  etcdLostLeadership: ({ term }) => `ya no es el líder del mandato ${term}`,
   etcdReady: ({ member }) => `listo para los clientes como ${member}`,
-  etcdStopped: () => 'parado',
+  etcdStopped: () => 'detenido',
 };
 
 const noteWords: Bilingual<NoteWords> = { en: english, es: spanish };

@@ -39,7 +39,7 @@ const spanish: MachineWords = {
   parts: {
     down: 'caído',
     frozen: 'congelado',
-    notStarted: 'todavía no',
+    notStarted: 'sin iniciar',
     off: 'apagado',
     refuses: 'rechaza todo',
     running: 'en marcha',
@@ -48,9 +48,9 @@ const spanish: MachineWords = {
   },
   chartStates: { idle: 'sin trabajo', running: 'en marcha', serving: 'en servicio', starting: 'arrancando' },
   alone: 'aislado',
-  cut: (others) => `corte: ${others}`,
+  cut: (others) => `sin enlace: ${others}`,
   slow: (other, ms) => `+${ms} ms: ${other}`,
-  lossy: (other, percent) => `${percent} % perdido: ${other}`,
+  lossy: (other, percent) => `pierde el ${percent} %: ${other}`,
 };
 
 export const machineWords: Bilingual<MachineWords> = { en: english, es: spanish };

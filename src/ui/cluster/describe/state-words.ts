@@ -22,7 +22,7 @@ const spanish: StateWords = {
   more: (count) => `… ${count} más`,
   allWell: 'todo bien',
   unwell: (count) => `${count} con problemas`,
-  notReady: (count) => counted(count, 'pod no está Ready', 'pods no están Ready'),
+  notReady: (count) => counted(count, 'pod no está listo', 'pods no están listos'),
   refuses: 'el API server rechaza todo',
 };
 

@@ -28,7 +28,7 @@ const spanish: ClockWords = {
   resumeByWord: 'El tiempo está parado: con `pausa` sigue.',
   badSpeed: (word, least, most) => `Indica un número de ${least} a ${most}, como \`${word} 10\`.`,
   rewound: (seconds) => `Retrocediste ${seconds} s.`,
-  nothingEarlier: 'Esto es el principio: no hay nada anterior a lo que volver.',
+  nothingEarlier: 'Este es el principio: no hay nada anterior a lo que volver.',
 };
 
 export const clockWords: Bilingual<ClockWords> = { en: english, es: spanish };

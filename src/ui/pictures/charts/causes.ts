@@ -50,8 +50,8 @@ export const accounts: Readonly<Record<string, Account>> = {
     resting: ['running', 'standalone'],
     causes: {
       'starting validating': { en: 'its flags are valid', es: 'flags válidos' },
-      'validating adopting': { en: 'finds old pods', es: 'halla pods de antes' },
-      'validating initializing': { en: 'finds no pods', es: 'no halla pods' },
+      'validating adopting': { en: 'finds old pods', es: 've pods de antes' },
+      'validating initializing': { en: 'finds no pods', es: 'no ve pods' },
       'adopting initializing': { en: 'knows its containers', es: 'ya los conoce' },
       'initializing registering': { en: 'has credentials', es: 'tiene su clave' },
       'initializing bootstrapping': { en: 'has only a token', es: 'solo tiene un token' },

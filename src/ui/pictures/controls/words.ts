@@ -21,7 +21,7 @@ const spanish: typeof english = {
   controls: 'Controles del dibujo',
   awayFromLaptop: 'Los controles ejecutan sus comandos en la laptop. Sal antes de aquí, con `exit` o Ctrl-C.',
   delete: 'borrar',
-  power: (host) => `Corriente de ${host}`,
+  power: (host) => `Interruptor de ${host}`,
   component: (program, host) => `${program} en ${host}`,
   fewer: (name) => `Quitar una réplica de ${name}`,
   more: (name) => `Añadir una réplica a ${name}`,
@@ -29,7 +29,7 @@ const spanish: typeof english = {
   addPod: 'añadir un pod',
   removePod: 'quitar uno',
   switchOff: { machine: 'apagar', program: 'parar', link: 'cortar' },
-  switchOn: { machine: 'encender', program: 'iniciar', link: 'reponer' },
+  switchOn: { machine: 'encender', program: 'iniciar', link: 'conectar' },
   onHost: (host) => `en ${host}`,
 };
 

@@ -27,10 +27,10 @@ const english = {
 };
 
 const spanish: typeof english = {
-  tabs: { scene: 'Escena', xray: 'Radiografía', timeline: 'Cronología', trace: 'Traza', why: '¿Por qué?' },
+  tabs: { scene: 'Dibujo', xray: 'Radiografía', timeline: 'Cronología', trace: 'Traza', why: '¿Por qué?' },
   showByNode: 'ver por nodo',
   showByOwner: 'ver por dueño',
-  withheld: 'La escena se oculta mientras haces un ejercicio.',
+  withheld: 'El dibujo se oculta mientras haces un ejercicio.',
   clock: 'Reloj',
   moment: 'Momento',
   plugins: 'Filtros y puntuaciones, uno por uno',

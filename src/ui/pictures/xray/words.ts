@@ -150,7 +150,7 @@ const spanish: typeof english = {
     decisions: 'decisiones',
     events: 'eventos',
     fields: 'campos',
-    history: 'historia',
+    history: 'historial',
     iptables: 'iptables',
     log: 'log',
     machine: 'estados',
@@ -165,12 +165,12 @@ const spanish: typeof english = {
   recent: 'Últimos pasos y qué los provocó',
   now: 'ahora',
   start: 'empieza aquí',
-  noMoves: 'No se ha movido desde que la traza tiene memoria.',
+  noMoves: 'No ha cambiado de estado desde que empieza la traza.',
   none: 'Ahora no hay nada con este nombre: se paró o se borró.',
   thisOne: 'este',
-  ownerGone: 'ya no existe: el garbage collector se lo llevará',
-  alone: 'No es de nadie ni tiene nada suyo.',
-  noEvents: 'Nadie ha dicho nada de él, o hace demasiado.',
+  ownerGone: 'ya no existe: lo borrará el recolector de basura',
+  alone: 'No tiene dueño, ni es dueño de nada.',
+  noEvents: 'No tiene eventos, o ya caducaron.',
   noLog: 'No hay nada en el log.',
   config: {
     source: (path) => `arranca desde ${path}`,
@@ -205,7 +205,7 @@ const spanish: typeof english = {
   },
   iptables: {
     none: 'Ningún Service tiene reglas aquí.',
-    others: 'Reglas que añadió otro:',
+    others: 'Reglas añadidas por otros:',
     missing: 'está listo, pero aquí no tiene regla',
     stale: 'ya no es un endpoint',
     services: {
@@ -215,7 +215,7 @@ const spanish: typeof english = {
     },
   },
   watchers: {
-    none: 'Nadie está mirando.',
+    none: 'No hay ningún watch abierto.',
     head: (revision) => `quién mira qué, y hasta qué revisión lo sabe; el propio servidor va por ${revision}`,
     watches: (count) => counted(count, 'watch', 'watches'),
   },
@@ -241,7 +241,7 @@ const spanish: typeof english = {
   },
   decisions: {
     none: 'No se recuerda ninguna decisión.',
-    nowhere: 'a ninguna parte',
+    nowhere: 'sin nodo',
     attempt: (attempt) => `intento ${attempt}`,
     total: 'total',
     onlyOne: 'el único que queda: no hace falta puntuar',
@@ -261,12 +261,12 @@ const spanish: typeof english = {
     },
     due: (span) => `en ${span}`,
     failures: (count) => (count === 1 ? 'falló una vez' : `falló ${count} veces`),
-    idle: (names) => `Nada en: ${names}`,
+    idle: (names) => `Colas vacías: ${names}`,
   },
   raft: {
     index: 'índice',
     entry: 'entrada',
-    opensTerm: '(vacía: un líder abre su term)',
+    opensTerm: '(vacía: un líder abre su mandato)',
     down: 'caído',
     conflicts: (count) => (count === 1 ? 'sobra 1 entrada' : `sobran ${count} entradas`),
     states: {

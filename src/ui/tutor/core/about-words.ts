@@ -56,7 +56,7 @@ const spanish: AboutWords = {
   study: 'tras un ejercicio: abrir su lección',
   undo: 'deshacer tu último cambio',
   slowly: 'ver a cámara lenta lo que provocó tu último cambio',
-  map: 'ordenar la escena por dueño o por nodo',
+  map: 'ordenar el dibujo por dueño o por nodo',
   trace: 'ver los mensajes entre los componentes',
   xray: 'mirar dentro de un componente o un objeto',
   timeline: 'ver qué pasó y volver atrás en el tiempo',

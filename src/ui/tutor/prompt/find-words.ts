@@ -22,7 +22,7 @@ const english = {
 };
 
 const spanish: typeof english = {
-  palette: 'Busca lo que sea: una acción, una lección, una pieza, un pod',
+  palette: 'Busca una acción, una lección, un componente o un pod',
   found: (count) => (count === 1 ? '1 resultado' : `${count} resultados`),
   none: 'Nada coincide. Con menos letras aparece más.',
   gap: 'Ninguna lección trata este tema.',

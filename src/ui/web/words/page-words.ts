@@ -200,7 +200,7 @@ const spanish: typeof english = {
   confirm: {
     solution: 'Ver la solución',
     restart: 'Empezar de nuevo',
-    next: 'Saltarlo',
+    next: 'Saltar',
     examEnd: 'Sí, terminar',
     examClose: 'Sí, cerrar',
     discard: 'Sí, descartar',
@@ -221,7 +221,7 @@ const spanish: typeof english = {
   inBrowser: 'En un navegador',
   browserKeys: [
     ['Tab', 'completar el comando; en una línea vacía, ir al siguiente control'],
-    ['Mayús-Tab', 'salir del prompt'],
+    ['Mayús-Tab', 'salir de la línea de comandos'],
     ['Ctrl-Retroceso', 'borrar una palabra; con Ctrl-W el navegador cierra la pestaña'],
     ['F10', 'abrir el menú'],
   ],
@@ -311,7 +311,7 @@ const spanish: typeof english = {
   },
   following: (step, count) => `Con la charla: paso ${step} de ${count}`,
   speakerAt: (step, count) => `La charla: paso ${step} de ${count}`,
-  catchUp: 'Alcanzarla',
+  catchUp: 'Ponerme al día',
   ownCluster: 'Mi clúster',
   watch: 'Ver la charla',
   connecting: 'Buscando la charla…',

@@ -25,8 +25,8 @@ test.each<[Note, string, string]>([
   [{ kind: 'readinessChanged', container, pod, isReady: true }, 'container c of pod a/p is ready', 'el contenedor c del pod a/p está listo'],
   [{ kind: 'readinessChanged', container, pod, isReady: false }, 'container c of pod a/p is not ready', 'el contenedor c del pod a/p no está listo'],
   [{ kind: 'containerEnded', container, pod, how: 'Error' }, 'container c of pod a/p ended: Error', 'el contenedor c del pod a/p terminó: Error'],
-  [{ kind: 'etcdBecameLeader', term: 2 }, 'Became leader at term 2', 'es el leader del term 2'],
-  [{ kind: 'etcdLostLeadership', term: 2 }, 'Is no longer leader at term 2', 'ya no es el leader del term 2'],
+  [{ kind: 'etcdBecameLeader', term: 2 }, 'Became leader at term 2', 'es el líder del mandato 2'],
+  [{ kind: 'etcdLostLeadership', term: 2 }, 'Is no longer leader at term 2', 'ya no es el líder del mandato 2'],
   [{ kind: 'etcdReady', member: 'n1' }, 'Ready to serve clients as n1', 'listo para los clientes como n1'],
   ['Started container c', 'Started container c', 'Started container c'],
 ])('%j is "%s"', (note, english, spanish) => {
@@ -35,5 +35,5 @@ test.each<[Note, string, string]>([
 
 test('the notes of one step are joined, and equal steps are counted', () => {
   const notes = ['text', { kind: 'etcdStopped' }] as const;
-  expect(said(notes, notes, notes)).toEqual(['text; Stopped ×3', 'text; parado ×3']);
+  expect(said(notes, notes, notes)).toEqual(['text; Stopped ×3', 'text; detenido ×3']);
 });

@@ -169,7 +169,7 @@ Si mientras tanto el tutor muere por un \`kill -9\`, encontrarás la copia en un
   views: {
     home: '## Primera pantalla y listas\n\nLa primera pantalla y las listas de lecciones no tienen línea de comandos, así que cada letra actúa al instante. En la terminal, las letras que no son atajos inician una búsqueda.',
     skills: '## Habilidades\n\n`habilidades` muestra tus [habilidades](PRACTICE.es.md), agrupadas por área.',
-    xray: '## Radiografía\n\n`radiografía` [mira dentro de un componente](USAGE.es.md#la-escena). La línea de comandos sigue debajo, así que las letras van a la shell, y estas teclas solo funcionan mientras la línea está vacía.\n↑ recupera tu último comando. Para subir dentro de la radiografía, pulsa antes otra de estas teclas, como ↓.',
+    xray: '## Radiografía\n\n`radiografía` [mira dentro de un componente](USAGE.es.md#el-dibujo). La línea de comandos sigue debajo, así que las letras van a la shell, y estas teclas solo funcionan mientras la línea está vacía.\n↑ recupera tu último comando. Para subir dentro de la radiografía, pulsa antes otra de estas teclas, como ↓.',
     trace:
       '## Traza\n\n`traza` lista los mensajes entre los componentes.\n`>` deja correr el tiempo hasta el siguiente suceso destacado, como un pod que falla. `w` [busca la causa](USAGE.es.md#pregunta-por-qué) de un problema del clúster.',
     timeline:

@@ -140,7 +140,9 @@ test(
     await app.run('kubectl label pod ledger-0 role=primary');
     await waitUntil(app, () => /\d\d:\d\d/.test(app.tutor.state.lesson?.goals[1]?.detail ?? ''));
     await app.run('kubectl describe pod ledger-0');
-    expect(prose()).toMatch(/✓ Objetivo: Vuelve el servicio.* ○ Objetivo: El arreglo aguanta hasta mañana.*líneas más/);
+    expect(prose()).toMatch(
+      /✓ Objetivo: Que vuelva el servicio.* ○ Objetivo: Que el arreglo aguante hasta mañana.*líneas más/,
+    );
     const finding = app.tutor.state.lesson?.goals[1]?.detail ?? '';
     expect(prose()).toContain(finding.slice(1, -1));
     await app.run('pista');

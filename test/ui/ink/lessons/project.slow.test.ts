@@ -166,7 +166,7 @@ describe('a learner plays my-scheduler', VARIATION, () => {
     await app.sees(/scheduler\.sh was stopped, because/);
     await app.sees(/\( ✗ scheduler\.sh[\s\S]*✗ stopped/);
     await app.run('solution use');
-    await app.sees('scheduler.sh was started anew in your cluster.');
+    await app.sees('scheduler.sh was started again in your cluster.');
   });
 
   test('`slowly` names the program, and `undo` takes back what the learner did', async () => {

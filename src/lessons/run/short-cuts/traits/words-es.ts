@@ -15,15 +15,15 @@ export const spanish: Words = {
   unsafeWrites: (place, setting) => `Un corte de luz perdería datos ya guardados: ahora ${place} tiene ${setting}.`,
   floatingTag: (name) => `Cualquier reinicio de ${name} podría traer otra versión: su imagen no tiene un tag fijo.`,
   readinessProbe: (name) =>
-    `Llegarían peticiones a pods que no pueden responder: ${name} no tiene una readiness probe que pueda fallar.`,
+    `Llegarían peticiones a pods que no pueden responder: ${name} no tiene una sonda de readiness que pueda fallar.`,
   livenessProbe: (name) =>
-    `Un contenedor colgado nunca se reiniciaría: ${name} no tiene una liveness probe que pueda fallar.`,
+    `Un contenedor colgado nunca se reiniciaría: ${name} no tiene una sonda de liveness que pueda fallar.`,
   ignoresProbe: (name) =>
     `Llegarían peticiones a pods que no pueden responder: un Service de ${name} tiene publishNotReadyAddresses.`,
   noLimit: (name, resource) =>
     `Un solo pod podría agotar su nodo: ${name} ya no tiene un límite de ${resource} que pueda alcanzar.`,
   noRequest: (name, resource) =>
-    `Los pods de ${name} irían a nodos llenos y se quedarían sin recursos: ya casi no solicita ${resource}.`,
+    `Los pods de ${name} irían a nodos llenos y se quedarían sin recursos: ya casi no pide ${resource}.`,
   noEviction: (node, signal) =>
     `${node} se llenaría hasta fallar: su kubelet no tiene un umbral de desalojo real para ${signal}.`,
   privileged: (name, what) =>

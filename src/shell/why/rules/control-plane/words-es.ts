@@ -27,7 +27,7 @@ export const controlPlaneSpanish: Sentences<ControlPlaneKinds> = {
     `El kubelet de ${subject} no lee los manifiestos de ${usual}: su staticPodPath es «${path}».`,
   wrongServer: ({ path, server }) =>
     `kubectl no llega a ningún API server: ${path} indica ${server}, donde nadie escucha.`,
-  nodeNotReady: ({ subject, error }) => `${subject} no está Ready: ${error}`,
+  nodeNotReady: ({ subject, error }) => `${subject} no está listo: ${error}`,
   nodeGone: ({ subject }) => `El API server no conoce ningún Node ${subject}, aunque la máquina está en marcha.`,
   noMachine: ({ subject }) => `La nube no tiene ninguna máquina ${subject}.`,
   uninitialized: ({ subject }) => `${subject} no está inicializado: eso lo hace un cloud controller manager.`,
@@ -48,7 +48,7 @@ export const controlPlaneSpanish: Sentences<ControlPlaneKinds> = {
   swapAtBoot: ({ subject, device }) => `/etc/fstab de ${subject} activa el espacio de swap ${device} en cada arranque.`,
   swapOn: ({ subject }) => `${subject} usa espacio de swap, y así el kubelet no arranca: \`swapoff -a\`.`,
   kubeletTooNew: ({ subject, kubelet, server }) =>
-    `El kubelet de ${subject} (${kubelet}) es más nuevo que el servidor de la API (${server}). Kubernetes no lo admite: actualiza antes el control plane.`,
+    `El kubelet de ${subject} (${kubelet}) es más nuevo que el API server (${server}). Kubernetes no lo admite: actualiza antes el control plane.`,
   notJoined: ({ subject }) => `${subject} no se ha unido al clúster: \`kubeadm join\` lo añade.`,
   nodeCordoned: ({ subject }) => `${subject} no acepta pods nuevos: alguien lo cerró con cordon.`,
   hostOff: ({ subject }) => `${subject} está sin corriente.`,
@@ -96,7 +96,7 @@ export const controlPlaneSpanish: Sentences<ControlPlaneKinds> = {
   replaceMember: ({ subject }) =>
     `Quita el miembro y vuelve a añadirlo. En un miembro sano, ejecuta etcdctl member remove ID y etcdctl member add ${subject} --peer-urls=URL. Luego arráncalo con un directorio de datos vacío, --initial-cluster-state=existing y el --initial-cluster que imprime member add.`,
   rebuildEtcd:
-    'Sin quorum no se puede reemplazar ningún miembro. Arranca con --force-new-cluster un miembro que conserve sus datos, o restaura un snapshot. Luego vuelve a añadir los demás miembros.',
+    'Sin quórum no se puede reemplazar ningún miembro. Arranca con --force-new-cluster un miembro que conserve sus datos, o restaura un snapshot. Luego vuelve a añadir los demás miembros.',
   noEtcd: ({ addresses, error }) => `No recibe respuesta de etcd en ${addresses}: ${error}`,
   otherCluster: ({ subject, own, theirs }) =>
     `${subject} ha fundado su propio clúster. El ID del clúster no coincide: tiene ${own}, y los demás miembros, ${theirs}.`,

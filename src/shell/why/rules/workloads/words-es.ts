@@ -28,7 +28,7 @@ export const workloadsSpanish: Sentences<WorkloadsKinds> = {
     `${subject} se está borrando, pero espera${finalizers && ': '}${finalizers || '.'}`,
   podWaits: ({ subject, reason, error }) => `${subject}: ${reason}. ${error}`.trim(),
   capabilityDropped: ({ container, capability }) =>
-    `El contenedor ${container} ha renunciado a la capacidad ${capability}, y eso la necesita.`,
+    `El contenedor ${container} descarta la capability ${capability}, que hace falta para eso.`,
   readOnlyRoot: ({ container }) =>
     `El contenedor ${container} tiene readOnlyRootFilesystem: solo puede escribir en volúmenes, como un emptyDir.`,
   noWorkers: ({ subject, error }) => `${subject} funciona, pero su servidor no tiene procesos que respondan: ${error}`,
@@ -43,7 +43,7 @@ export const workloadsSpanish: Sentences<WorkloadsKinds> = {
   podNotReady: ({ subject, error }) => `${subject} funciona, pero no está listo${error === '' ? '.' : `: ${error}`}`,
   noServiceAccountToken: ({ subject }) => `${subject} no tiene el token de ninguna ServiceAccount.`,
   awaitsProbe: ({ container, probe, seconds }) =>
-    `El kubelet aún no ha comprobado su contenedor ${container}: la ${probe} probe toca en ${seconds} s.`,
+    `El kubelet aún no ha comprobado su contenedor ${container}: la sonda de ${probe} toca en ${seconds} s.`,
   pulls: ({ subject, image }) => `${subject} sigue descargando ${image}.`,
   pullWaits: ({ subject, image }) =>
     `Su imagen tiene que esperar: ${subject} está descargando ${image} y limita las descargas en paralelo (serializeImagePulls).`,
@@ -67,7 +67,7 @@ export const workloadsSpanish: Sentences<WorkloadsKinds> = {
   createsInOrder: ({ subject, pod }) =>
     `${subject} solo crea ${pod} cuando los pods anteriores están listos. Con podManagementPolicy: Parallel no espera.`,
   alsoSelects: ({ subject, selector, other }) =>
-    `El selector de ${subject} (${selector}) también coincide con las etiquetas de pod de ${other}.`,
+    `El selector de ${subject} (${selector}) también coincide con las etiquetas de los pods de ${other}.`,
   repels: ({ subject, selector, node }) =>
     `La podAntiAffinity de ${subject} aleja de ${node} a los pods con ${selector}.`,
   severalBudgets: ({ subject, budgets }) =>
@@ -83,11 +83,11 @@ export const workloadsSpanish: Sentences<WorkloadsKinds> = {
   bypassesScheduler: ({ subject }) =>
     `${subject} espera a que el scheduler elija un nodo, pero el nodeName del pod se salta el scheduler. Usa un nodeSelector.`,
   wantsPods: ({ subject, wanted, ready }) =>
-    `${subject} quiere ${counted(wanted, 'pod')}; hay ${counted(ready, 'listo')}.`,
+    `${subject} pide ${counted(wanted, 'pod')}; hay ${counted(ready, 'listo')}.`,
   isRenewed: ({ subject, wanted, renewed }) =>
     `${subject} tiene una versión nueva: la usan ${renewed} de ${wanted} pods.`,
   isPaused: ({ subject }) => `${subject} cambió, pero su rollout está en pausa.`,
-  wantsNone: ({ subject }) => `${subject} no quiere ningún pod.`,
+  wantsNone: ({ subject }) => `${subject} no pide ningún pod.`,
   notActedUpon: ({ subject }) => `${subject} cambió, y ningún controlador hizo nada.`,
   podsRefused: ({ subject, error }) => `${subject} no puede crear sus pods: ${error}`,
   selectsNobody: ({ subject, selector }) => `${subject} busca pods con ${selector}; no hay ninguno.`,

@@ -123,7 +123,7 @@ export const evidenceSpanish: Sentences<EvidenceKinds> = {
     `El contenedor ${container} no es privilegiado, así que en él /proc/sys y /sys son de solo lectura.`,
   onlyRootChowns: 'Solo root puede cambiar el propietario de un archivo.',
   initServes: ({ container, ports }) =>
-    `El contenedor init ${container} escucha en ${ports}, pero debe terminar para que arranque el siguiente. Un sidecar necesita restartPolicy: Always.`,
+    `El init container ${container} escucha en ${ports}, pero debe terminar para que arranque el siguiente. Un sidecar necesita restartPolicy: Always.`,
   heldBack: ({ setting, pods }) =>
     `Su updateStrategy tiene ${setting}, así que ${counted(pods, 'pod conserva', 'pods conservan')} una plantilla anterior.`,
   notRunYet: ({ schedule, zone }) =>
@@ -146,7 +146,7 @@ export const evidenceSpanish: Sentences<EvidenceKinds> = {
   waitsToScaleDown: 'Solo reduce las réplicas tras su ventana de estabilización (5 minutos por defecto).',
   surgesFirst:
     'La actualización gradual añade un pod antes de quitar otro (maxSurge), y la cuota no alcanza para ambos.',
-  initCounts: ({ container }) => `${container} es un contenedor init, y la cuota también se aplica a ellos.`,
+  initCounts: ({ container }) => `${container} es un init container, y la cuota también se aplica a ellos.`,
   defaultLimit: ({ subject, container, resource, limit }) =>
     `El contenedor ${container} no fija un límite de ${resource}, así que ${subject} le da ${limit}.`,
   milliBytes: 'El sufijo m significa milésimas de byte; los mebibytes son Mi.',

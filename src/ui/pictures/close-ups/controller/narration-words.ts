@@ -103,7 +103,7 @@ const spanish: NarrationWords = {
   compared: (wanted, found) => {
     const difference = Math.abs(wanted - found);
     const result = `así que ${wanted > found ? plural(difference, 'falta', 'faltan') : plural(difference, 'sobra', 'sobran')} ${difference}`;
-    return `Cuenta de nuevo: quiere ${wanted} y halla ${found}, ${difference === 0 ? 'pero un pod debe cambiar' : result}.`;
+    return `Cuenta de nuevo: pide ${wanted} y tiene ${found}, ${difference === 0 ? 'pero un pod debe cambiar' : result}.`;
   },
   comparedSet: (wanted, found) => `El Deployment pide ${wanted}, y su ReplicaSet dice ${found}.`,
   noSet: 'Ningún ReplicaSet tiene aún la plantilla del Deployment.',
@@ -127,7 +127,7 @@ const spanish: NarrationWords = {
   refused: (status) =>
     status === 0 ? 'La escritura no recibe respuesta.' : `El API server rechaza la escritura con ${status}.`,
   backsOff: 'Nunca se rinde, pero espera el doble después de cada fallo.',
-  settled: (pods) => `El watch trae el resultado: quiere ${pods} y halla ${pods}. El bucle descansa.`,
+  settled: (pods) => `El watch trae el resultado: pide ${pods} y tiene ${pods}. El bucle descansa.`,
   unsettled: 'Aún no termina: seguirá cuando el watch traiga más avisos.',
   stored: (wanted, found) => `El API server solo lo guarda: pide ${wanted}, y hay ${counted(found, 'pod')}.`,
   absent: (pods) =>

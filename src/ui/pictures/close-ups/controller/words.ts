@@ -70,7 +70,7 @@ const spanish: ControllerWords = {
   switchedOff: (controller) => `${controller} está desactivado`,
   wants: (name, wanted, found) => `${name} pide ${counted(wanted, 'pod')} y tiene ${found}`,
   differs: (difference) => (difference > 0 ? `${difference} por crear` : `${-difference} por borrar`),
-  unready: (pods) => `${pods} no ${plural(pods, 'está', 'están')} Ready`,
+  unready: (pods) => `${pods} no ${plural(pods, 'está listo', 'están listos')}`,
   content: 'nada que hacer',
   corrected: (name, wanted, found) =>
     `${name} pedía ${counted(wanted, 'pod')} y tenía ${found}: ${wanted > found ? 'creó' : 'borró'} ${Math.abs(wanted - found)}`,
@@ -80,7 +80,7 @@ const spanish: ControllerWords = {
     Complete: (name) => `${name} se completó y no pide más pods`,
     Failed: (name) => `${name} falló y no pide más pods`,
   },
-  wanted: 'deseados',
+  wanted: 'pedidos',
   found: 'encontrados',
   noDifference: 'diferencia',
   tooFew: 'de menos',
@@ -95,7 +95,7 @@ const spanish: ControllerWords = {
   count: (wanted, found) => `pide ${wanted}, tiene ${found}`,
   lastActions: 'Lo último que hizo',
   ago: (seconds) => (seconds < 120 ? `hace ${seconds} s` : `hace ${Math.floor(seconds / 60)} min`),
-  stale: (wanted, found) => `Su caché está desactualizada. En etcd: deseados ${wanted}, existentes ${found}.`,
+  stale: (wanted, found) => `Su caché está desactualizada. Según etcd, pide ${wanted} y tiene ${found}.`,
   fromCache: (host) => `Según la caché del controlador en ${host}.`,
   fromEtcd: 'Según etcd: ningún controlador ha visto esto.',
 };

@@ -1,6 +1,6 @@
 /** What is said about a pod in each situation. */
 
-import type { Bilingual } from '../../../../sim/lib/language.ts';
+import { type Bilingual, counted } from '../../../../sim/lib/language.ts';
 
 /** The values that the words can name. Those that do not apply are empty. */
 export interface Terms {
@@ -196,21 +196,21 @@ const spanish: SituationWords = {
   init: ({ container }) => ({
     label: 'inicializando',
     why: [`${container} debe terminar antes de seguir`],
-    sentence: `El contenedor init ${container} debe terminar primero.`,
+    sentence: `El init container ${container} debe terminar primero.`,
   }),
   starting: () => ({ label: 'arrancando', sentence: 'containerd crea el contenedor en el sandbox y lo arranca.' }),
-  started: ({ pod }) => ({ label: 'en marcha', sentence: `${pod} corre, pero aún no está Ready.` }),
+  started: ({ pod }) => ({ label: 'en marcha', sentence: `${pod} corre, pero aún no está listo.` }),
   probing: ({ pod, probe }) => ({
     label: 'a prueba',
-    why: [`corre, pero no está Ready hasta pasar su ${probe} probe`],
-    sentence: `${pod} corre y espera su ${probe} probe.`,
+    why: [`corre, pero no está listo hasta pasar su sonda de ${probe}`],
+    sentence: `${pod} corre y espera su sonda de ${probe}.`,
   }),
   gated: ({ pod }) => ({
     label: 'espera',
-    why: ['corre, pero no está Ready hasta cumplir sus readiness gates'],
+    why: ['corre, pero no está listo hasta cumplir sus readiness gates'],
     sentence: `${pod} espera sus readiness gates.`,
   }),
-  ready: ({ pod }) => ({ label: 'Ready', sentence: `${pod} pasó todas las estaciones y está Ready.` }),
+  ready: ({ pod }) => ({ label: 'listo', sentence: `${pod} pasó todas las estaciones y está listo.` }),
   blocked: ({ pod, reason, gist }) => ({
     label: 'atascado',
     why: [reason, gist],
@@ -224,16 +224,16 @@ const spanish: SituationWords = {
   probeFails: ({ gist, probe, failures, threshold }) => ({
     label: 'falla',
     why: [
-      `la ${probe} probe falló ${failures} de ${threshold} veces`,
-      probe === 'readiness' ? 'luego pierde Ready' : 'luego se mata',
+      `la sonda de ${probe} falló ${failures} de ${threshold} veces`,
+      probe === 'readiness' ? 'luego no estará listo' : 'luego se reinicia',
       gist,
     ],
-    sentence: `Falla la ${probe} probe. Al llegar a ${threshold}, ${probe === 'readiness' ? 'el pod pierde Ready' : 'se mata el contenedor'}.`,
+    sentence: `Falla la sonda de ${probe}. Con ${counted(threshold, 'fallo')}, ${probe === 'readiness' ? 'deja de estar listo' : 'se mata el contenedor'}.`,
   }),
   unready: ({ gist }) => ({
-    label: 'no Ready',
-    why: ['falla la readiness probe: sin tráfico, pero sin reinicio', gist],
-    sentence: 'Falla readiness: el pod no recibe tráfico, pero no se reinicia.',
+    label: 'no listo',
+    why: ['falla la sonda de readiness: ni tráfico ni reinicio', gist],
+    sentence: 'Falla la sonda de readiness: no recibe tráfico, ni se reinicia.',
   }),
   exited: ({ exit, cause, isOomKilled }) => ({
     label: exit,

@@ -21,7 +21,7 @@ const spanish: typeof english = {
   unbegun: (file) => `${file} no le ha creado un sandbox`,
   unstarted: (file) => `${file} no ha arrancado ningún contenedor`,
   unrestarted: (file) => `${file} no lo ha reiniciado`,
-  unreported: 'su status en la API no es Ready',
+  unreported: 'su status en la API no dice que esté listo',
   notReady: (host) => `La API dice que ${host} está NotReady`,
 };
 

@@ -82,7 +82,7 @@ const english = {
   unchanged: 'Saving runs `kubectl apply`: nothing has changed.',
   started: 'Your files were started again in your cluster.',
   programsStarted: (files: string, count: number) =>
-    `${files} ${plural(count, 'was', 'were')} started anew in your cluster. See ${plural(count, 'its', 'their')} \`output\`.`,
+    `${files} ${plural(count, 'was', 'were')} started again in your cluster. See ${plural(count, 'its', 'their')} \`output\`.`,
   outputOf: (files: string, isOfTrial: boolean) =>
     `**Output of ${files}** in ${isOfTrial ? 'the trial' : 'your cluster'}:`,
   noOutput: 'No program of yours has run in this cluster.',

@@ -42,9 +42,9 @@ test.each([
   [
     'a created',
     { programs: [{ file: 'a' }, { file: 'b' }] },
-    `${words.applied('a created')} \`a\`, \`b\` were started anew in your cluster. See their \`output\`.`,
+    `${words.applied('a created')} \`a\`, \`b\` were started again in your cluster. See their \`output\`.`,
   ],
-  ['', { programs: [{ file: 'a' }] }, '`a` was started anew in your cluster. See its `output`.'],
+  ['', { programs: [{ file: 'a' }] }, '`a` was started again in your cluster. See its `output`.'],
 ])('a start that prints %j in a project with %j says %j', (printed, project, note) => {
   expect(said([startedNote(printed, { programs: [], ...project } as unknown as Project)])).toEqual([note]);
 });
