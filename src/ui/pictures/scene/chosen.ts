@@ -130,7 +130,7 @@ export function chosenDetailsOf(subject: View): Pick<Arranged, 'askedDetails' | 
     'remark',
     'load',
     'rule',
-    'selector',
+    !isTeaching && 'selector',
     'value',
     'field',
     'mount',

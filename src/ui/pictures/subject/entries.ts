@@ -33,7 +33,7 @@ const effects = [
   { of: ['file/'], details: ['field'] },
   { of: ['gateway/'], details: ['remark'] },
   { of: ['security', 'dns'], details: ['rule'] },
-  { of: ['variable'], details: ['rule', 'value'], told: ['value'] },
+  { of: ['variable'], details: ['rule'], told: ['value'] },
   { of: ['configmap/', 'secret/'], details: ['value'] },
   { of: ['access', 'permission', 'clusterrole/', 'httproute/', 'ingress/', 'role/'], details: ['rule'] },
   { of: ['networkpolicy/'], details: ['rule', 'label'] },

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fragmentOf, headlineOf } from '../../../../src/ui/pictures/facts/traffic/page.ts';
+import { fragmentOf, headlineOf, quoteOf } from '../../../../src/ui/pictures/facts/traffic/page.ts';
 
 test.each([
   ['Menu 2.0: espresso, tea, cake\n', 'Menu 2.0…'],
@@ -18,4 +18,10 @@ test.each([
 
 test('the text that a goal looks for is quoted as a part of the page', () => {
   expect(['teas', ''].map(fragmentOf)).toEqual(['…teas…', '']);
+});
+
+test('the answer of an image without pages is quoted by the end of the name of its pod', () => {
+  const pod = 'menu-d8c474f7c-zpppm';
+  expect(quoteOf(`docker.io/cafe/menu:1.0 on ${pod}\n`, pod)).toBe('…zpppm');
+  expect(quoteOf('tea, cake\n', pod)).toBe('tea, cake');
 });

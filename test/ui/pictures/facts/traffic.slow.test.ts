@@ -292,7 +292,7 @@ describe('the way of a request', { timeout: 60_000 }, () => {
     expect(served.wires).toEqual(['laptop → shop', 'shop → web', 'web → web-', 'web → web-']);
     expect(served.trips.at(-1)?.way.map(nameOf)).toEqual(['laptop', 'shop', 'web', 'web-']);
     expect(served.visitor?.answer).toBe('Menu 1.0…');
-    const rules = ['shop.example/ web', 'shop.example/cart cart no such Service'];
+    const rules = ['shop.example/* web', 'shop.example/cart* cart no such Service'];
     expect(rowsOf(served.thing('ingress/shop'))?.slice(0, 2)).toEqual(rules);
     expect(served.thing('ingress/shop')?.details.slice(0, 2)).toMatchObject([{ health: 'good' }, { health: 'broken' }]);
     await run(
@@ -300,7 +300,7 @@ describe('the way of a request', { timeout: 60_000 }, () => {
       `kubectl patch service web --type=json -p '[{"op":"replace","path":"/spec/ports/0/port","value":81}]'`,
     );
     expect((await look()).wires).not.toContain('shop → web');
-    expect(rowsOf((await look()).thing('ingress/shop'))?.[0]).toBe('shop.example/ web no port 80');
+    expect(rowsOf((await look()).thing('ingress/shop'))?.[0]).toBe('shop.example/* web no port 80');
     await run(3, 'kubectl create ingress exact --rule=exact.example/=web:81');
     expect(rowsOf((await look()).thing('ingress/exact'))?.[0]).toBe('only exact.example/ web');
   });
@@ -335,7 +335,6 @@ describe('the way of a request', { timeout: 60_000 }, () => {
     await run(1, 'kubectl create namespace shop', route('guest', 'shop'));
     expect((await seen()).wires).toContain('door ✗ guest');
     expect((await seen()).thing('httproute/shop/guest')).toMatchObject({ health: 'warning', word: 'not allowed' });
-    expect(await remarks('httproute/shop/guest')).toEqual(['from namespace shop']);
     expect(await remarks('gateway/door')).toEqual(['admits only namespace default']);
     await run(
       1,
@@ -343,7 +342,7 @@ describe('the way of a request', { timeout: 60_000 }, () => {
       gateway('{ from: Selector, selector: { matchLabels: { a: b } } }'),
     );
     expect((await seen()).wires).toEqual(expect.arrayContaining(['door → guest', 'door ✗ new']));
-    expect(await remarks('gateway/door')).toEqual(['admits namespaces a=b']);
+    expect(await remarks('gateway/door')).toEqual(['admits namespaces with the label a=b']);
   });
 
   test('begins at the Deployment whose variable has the URL, also after a rollout', async () => {

@@ -254,3 +254,24 @@ describe('a whole application in its namespace, on a phone', () => {
     expect(texts).not.toContain('visitor');
   });
 });
+
+it.each([['laptop'], ['phone']] as const)(
+  'on a %s, each rule of an Ingress stands on the wire to its Service',
+  (device) => {
+    const names = ['menu', 'wine'];
+    const rules = names.map((name) => detail('rule', `/${name}*`, name));
+    const ingress = thing('route', 'Ingress', 'cafe', rules);
+    const services = names.map((name) => thing('service', 'Service', name));
+    const tiers = services.map((each) =>
+      tier({ services: [each], owners: [owner('Deployment', each.name, [pod(each.name)])] }),
+    );
+    const links = services.map((service) => link('traffic', ingress, service));
+    const scene = byOwner([group(tiers, { entrance: [ingress] })], { askedDetails: ['rule'], links });
+    const { shapes, wires } = drawByOwner(scene, rooms[device]);
+    for (const { key, name } of services) {
+      const rule = shapes.find(({ labels }) => labels.some(({ text }) => text === `/${name}*`));
+      const through = [`traffic ${ingress.key} ${rule?.key}`, `traffic ${rule?.key} ${key}`];
+      expect(wires.map((wire) => wire.key)).toEqual(expect.arrayContaining(through));
+    }
+  },
+);

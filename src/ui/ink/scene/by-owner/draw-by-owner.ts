@@ -13,6 +13,8 @@ import { outlineOf } from './outline.ts';
 import { hasParts } from './owner-box.ts';
 import { captionOf } from './owner-label.ts';
 import type { Pen } from './pen.ts';
+import { isRouted } from './route-rows.ts';
+import { routedBlock } from './routed.ts';
 import { writeStatuses } from './statuses.ts';
 import { tableOf } from './table.ts';
 import { drawWires } from './wires.ts';
@@ -55,7 +57,7 @@ function layoutOf(scene: ByOwnerScene, room: SceneRoom): { readonly block: Block
   });
   for (const form of formsFor(isLarge).slice(held.form)) {
     const pen = penFor(form);
-    const block = packed(pen, height);
+    const block = isRouted(scene) ? routedBlock(pen, height) : packed(pen, height);
     if (block) return { block, pen };
     held.form++;
   }

@@ -1,7 +1,7 @@
 /** The lead of a group: its visitors and its entrance, in the row of the first Service or as a tree to its left. */
-import type { Thing, Visitor } from '../../../pictures/facts/thing.ts';
+import type { Link, Thing, Visitor } from '../../../pictures/facts/thing.ts';
 import { forkOf } from '../../../pictures/scene/by-owner/fork.ts';
-import { type Group, noAttention } from '../../../pictures/scene/cluster-scene.ts';
+import { type Group, isAboutPicking, noAttention } from '../../../pictures/scene/cluster-scene.ts';
 import { type Block, boxed, largest, lines, stacked } from '../parts/block.ts';
 import { detailRows, hanging } from '../parts/details.ts';
 import { edgeOf } from '../parts/look.ts';
@@ -13,16 +13,17 @@ import { entriesAtPills, exitOf, headed, type Station, stopOf } from './station.
 import { linksBetween } from './wires.ts';
 
 /** Of each level of the tree: `╰▸ `. */
-const indent = 3;
+export const indent = 3;
 /** The least cells for the strip and the answer of a visitor: in its row, and below its name. */
 const fieldWidths = { inline: 33, low: 24, stack: 18, tree: 24, brief: 13 };
 const longestInlineField = 56;
 
 /** A single visitor that calls a Service may stand in its row. A wall needs its Service at its left end, where its door is. */
-export function isInline({ entrance, hasGuests, tiers: [first], visitors }: Group, { form }: Pen): boolean {
+export function isInline({ entrance, hasGuests, tiers: [first], visitors }: Group, { form, scene }: Pen): boolean {
   if (form.lead !== 'inline' || !first || first.wall || hasGuests) return false;
-  // Without a row of their own, the wires would run through what stands to the right of the pods.
-  return visitors.length === 1 && entrance.length === 0 && (form.hasBus || first.chains.length === 0);
+  // Without a row of their own, the wires would run through what stands to the right of the pods, and be hard to follow where they are the subject.
+  const needsBus = first.chains.length > 0 || isAboutPicking(scene.askedDetails);
+  return visitors.length === 1 && entrance.length === 0 && (form.hasBus || !needsBus);
 }
 
 export function leadOf(group: Group, pen: Pen): Station[] {
@@ -39,7 +40,7 @@ function stationOf(block: Block, things: readonly Thing[]): Station {
 }
 
 /** Without the marks that come and go. */
-function nameWidthOf(visitor: Visitor, pen: Pen): number {
+export function nameWidthOf(visitor: Visitor, pen: Pen): number {
   return widthOf(visitorName(visitor, { ...pen, scene: { ...pen.scene, notes: [], attention: noAttention } }));
 }
 
@@ -55,7 +56,7 @@ function inRow(visitor: Visitor, pen: Pen, field: number): Block {
   return { ...headed(visitor.key, visitorRow(visitor, pen, field)), width: nameWidthOf(visitor, pen) + 1 + field };
 }
 
-function requestOf({ request }: Visitor, width: number): Phrase {
+export function requestOf({ request }: Visitor, width: number): Phrase {
   const forms = [request, request.replace(/^http:\/\/|\/$/g, '')];
   return firstThatFits(
     forms.map((text) => [span(text, 'dim')]),
@@ -86,7 +87,7 @@ function aboveTree(visitor: Visitor, pen: Pen, least: number): Block {
   const width = Math.max(least, nameWidthOf(visitor, pen));
   const name = visitorName(visitor, pen);
   const head = separated([name, requestOf(visitor, width - widthOf(name) - 1)]);
-  const strip = stripOf(visitor, width >= fieldWidths.tree ? 8 : 4);
+  const strip = stripOf(visitor, width >= fieldWidths.tree ? 6 : 4);
   const answer = reportOf(visitor, width - 2 - (strip.length > 0 ? widthOf(strip) + 1 : 0), pen.scene.language);
   return { ...stacked([headed(visitor.key, head), indented(lines([separated([strip, answer])]), 2)]), width };
 }
@@ -112,11 +113,12 @@ function treeOf({ entrance, visitors }: Group, pen: Pen): Station {
   const above = visitors.map((visitor) => draw(visitor, pen, lead === 'low' ? fieldWidths.low : width));
   const tree = stacked([...above, ...steps]);
   const things = [...visitors, ...entrance];
+  const keys = things.map(({ key }) => key);
   const block: Block = {
     ...tree,
     draw(sheet, area) {
       tree.draw(sheet, area);
-      wireTree(sheet, things, pen);
+      for (const link of linksBetween(pen.scene.links, keys, keys)) wireTree(sheet, link, pen);
     },
   };
   return stationOf(block, things);
@@ -136,12 +138,10 @@ function indented(block: Block, left: number): Block {
   };
 }
 
-function wireTree(sheet: Sheet, things: readonly Thing[], pen: Pen): void {
-  const keys = things.map(({ key }) => key);
-  for (const link of linksBetween(pen.scene.links, keys, keys)) {
-    const [from, to] = [sheet.areas.get(link.from), sheet.areas.get(link.to)];
-    if (!from || !to || to.y <= from.y || to.x <= from.x) continue;
-    const points = [from, { x: from.x, y: to.y }, { x: to.x - 2, y: to.y }];
-    pen.wires.push({ links: [link], head: '▸', points });
-  }
+/** Leads down from the first cell of a thing, to one that stands further right. */
+export function wireTree(sheet: Sheet, link: Link, pen: Pen): void {
+  const [from, to] = [sheet.areas.get(link.from), sheet.areas.get(link.to)];
+  if (!from || !to || to.y <= from.y || to.x <= from.x) return;
+  const points = [from, { x: from.x, y: to.y }, { x: to.x - 2, y: to.y }];
+  pen.wires.push({ links: [link], head: '▸', points });
 }

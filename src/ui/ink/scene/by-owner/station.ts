@@ -47,10 +47,10 @@ export function entriesAtPills(sheet: Sheet, station: Area, links: readonly Link
   });
 }
 
-/** The pill of a Service, or of a thing of the entrance. */
+/** The pill of a Service, or of a thing of the entrance. The wires of a Service show its endpoints, so it has a word only for trouble. */
 export function stopOf(thing: Thing, pen: Pen): Phrase {
   return pillOf(thing, pen, {
-    isBrief: pen.form.isBrief,
-    hasKind: pen.outline.needsKinds,
+    isBrief: pen.form.isBrief || (thing.shape === 'service' && !thing.isMissing),
+    hasKind: !pen.form.isBrief || pen.outline.needsKinds,
   });
 }

@@ -16,6 +16,8 @@ export interface Wire {
   /** Its corners. The last one has the head. */
   readonly points: readonly Point[];
   readonly head: '▸' | '◂' | '▾';
+  /** Of several rules of a route, whether the last request has matched this one. It stays thick after that request. */
+  readonly isTaken?: boolean | undefined;
 }
 
 export function linksBetween(links: readonly Link[], from: readonly string[], to: readonly string[]): Link[] {
@@ -64,9 +66,9 @@ export function drawWires(sheet: Sheet, wires: readonly Wire[], scene: Arranged,
   for (const { isDashed, points, style } of drawn) sheet.line(points, style, isDashed);
   const trip = scene.trips.at(-1);
   const way = trip?.way ?? [];
-  const tripStyle = trip?.isAnswered ? 'good' : 'bad';
-  const isTaken = ({ from, kind, to }: Link) => kind === 'traffic' && way.includes(from) && way.includes(to);
-  const taken = drawn.filter(({ isDashed, links }) => !isDashed && links.some(isTaken));
+  const tripStyle = trip?.isAnswered === false ? 'bad' : 'good';
+  const isOnWay = ({ from, kind, to }: Link) => kind === 'traffic' && way.includes(from) && way.includes(to);
+  const taken = drawn.filter(({ isDashed, isTaken, links }) => !isDashed && (isTaken ?? links.some(isOnWay)));
   for (const { cells, isDashed, style } of isThick ? drawn : [])
     for (const cell of isDashed ? [] : cells) sheet.thicken(cell, style);
   for (const { cells } of taken) {

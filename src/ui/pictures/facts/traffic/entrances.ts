@@ -15,7 +15,7 @@ import { isYounger } from '../ages.ts';
 import { objectThingOf } from '../objects/object-of.ts';
 import { broken, type Detail, good, type State, type Thing, warning, working } from '../thing.ts';
 import type { Caller } from './callers.ts';
-import { refusersOf, remarksOnAttaching } from './gateways.ts';
+import { refusersOf, remarksOnGateway } from './gateways.ts';
 import { nameThingOf } from './names.ts';
 import { isName, isService, partsOfUrl, type RouteRule, rulesOf, serviceAt } from './routes.ts';
 import { endpointsOf, podsPickedBy } from './services.ts';
@@ -163,7 +163,8 @@ function detailsOfRoute({ language, world }: Subject, route: KubeObject, callers
     ['', partsOfUrl(visitor.request).host].includes(rule.host) &&
     [targetOf(route), rule.service].every((stop) => way.includes(stop));
   const rules = all.map((rule): Detail => {
-    const address = neutraliseLine(`${rule.host}${rule.path}` || '*');
+    // A prefix ends in `*`, as in `kubectl create ingress`.
+    const address = neutraliseLine(`${rule.host}${rule.path}${rule.isExact ? '' : '*'}`);
     const name = rule.isExact ? trafficWords[language].exactly(address) : address;
     const fault = faultOfRule(world, rule, trafficWords[language]);
     const word = fault ?? (rule.share < 1 ? `${Math.round(rule.share * 100)}%` : undefined);
@@ -174,7 +175,7 @@ function detailsOfRoute({ language, world }: Subject, route: KubeObject, callers
   const addresses = [...textsAt(route, 'status.loadBalancer.ingress.ip'), ...textsAt(route, 'status.addresses.value')];
   return [
     ...rules.slice(0, mostRules),
-    ...remarksOnAttaching(world, route, trafficWords[language]),
+    ...(route.kind === 'Gateway' ? remarksOnGateway(world, route, trafficWords[language]) : []),
     ...addresses.slice(0, 1).map((value): Detail => ({ kind: 'address', name: '', value })),
   ];
 }

@@ -1,14 +1,15 @@
 /** Whose routes a Gateway admits, and which routes it has turned away. */
 
-import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
+import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { KubeObject } from '../../../../sim/k8s/api/types.ts';
 import { neutraliseLine } from '../../../words/line.ts';
 import { targetOf, textAt, textsAt, valuesAt } from '../../subject/objects.ts';
+import type { Subject } from '../../subject/subject.ts';
 import { remark } from '../remark.ts';
-import type { Detail } from '../thing.ts';
+import type { Detail, Thing } from '../thing.ts';
 import { gatewayOf, gatewaysOf, routesIn } from './routes.ts';
-import type { TrafficWords } from './words.ts';
+import { type TrafficWords, trafficWords } from './words.ts';
 
 const mostAdmissions = 3;
 
@@ -19,16 +20,29 @@ export function refusersOf(route: KubeObject): string[] {
     .map((parent) => gatewayOf(route, valuesAt(parent, 'parentRef')[0]));
 }
 
-/** Of a Gateway, whom it admits, or else its class. Of a route, its namespace if its Gateway is in another one. */
-export function remarksOnAttaching(world: World, object: KubeObject, words: TrafficWords): Detail[] {
-  const safeRemark = (word: string) => remark(neutraliseLine(word));
-  if (object.kind === 'Gateway') {
-    const admissions = admissionsOf(world, object, words).slice(0, mostAdmissions).map(safeRemark);
-    return admissions.length > 0 ? admissions : [safeRemark(`GatewayClass ${textAt(object, 'spec.gatewayClassName')}`)];
-  }
-  const { namespace = '' } = object.metadata;
-  const isAbroad = gatewaysOf(object).some((gateway) => partsOfTarget(gateway).namespace !== namespace);
-  return isAbroad ? [safeRemark(words.fromNamespace(namespace))] : [];
+/** Whom it admits, or else its class. */
+export function remarksOnGateway(world: World, gateway: KubeObject, words: TrafficWords): Detail[] {
+  const admissions = admissionsOf(world, gateway, words).slice(0, mostAdmissions);
+  const said = admissions.length > 0 ? admissions : [`GatewayClass ${textAt(gateway, 'spec.gatewayClassName')}`];
+  return said.map((word) => remark(neutraliseLine(word)));
+}
+
+/** A namespace shows those of its labels by which the drawn Gateways admit routes. @param drawn  targets of any kind */
+export function withAdmittingLabels({ language, world }: Subject, frame: Thing, drawn: readonly string[]): Thing {
+  const { state } = world.kernel;
+  const keys = drawn
+    .filter((target) => frame.shape === 'namespace' && target.startsWith('gateway/'))
+    .flatMap((target) => valuesAt(objectNamed(state, target), 'spec.listeners.allowedRoutes.namespaces.selector'))
+    .flatMap((selector) => [
+      ...Object.keys(valuesAt(selector, 'matchLabels')[0] ?? {}),
+      ...textsAt(selector, 'matchExpressions.key'),
+    ]);
+  if (keys.length === 0) return frame;
+  const labels = Object.entries(objectNamed(state, frame.key)?.metadata.labels ?? {}).filter(([key]) =>
+    keys.includes(key),
+  );
+  const remarks = labels.map((pair) => remark(neutraliseLine(trafficWords[language].label(pair.join('=')))));
+  return { ...frame, details: [...remarks, ...frame.details] };
 }
 
 /** The default, its own namespace, is worth a row only once a route of another namespace asks. */

@@ -126,5 +126,5 @@ function stateOfDns(subject: Subject): State & Pick<Thing, 'isMissing'> {
   const serving = staying.filter(({ key, lifecycle, node }) => lifecycle === 'ready' && running.has(`${node} ${key}`));
   if (serving.length === 0) return troubleAmong(staying) ?? broken(words.down);
   if (!endpointsOf(world, dnsService).some(({ isReady }) => isReady)) return broken(words.endpoints(0));
-  return serving.length < staying.length ? warning(words.upOf(serving.length, staying.length)) : good(words.up);
+  return serving.length < staying.length ? warning(words.upOf(serving.length, staying.length)) : good('');
 }

@@ -6,6 +6,7 @@ import type { World } from '../../../../sim/cluster/world.ts';
 import { clip, neutraliseLine } from '../../../words/line.ts';
 import { valuesAt } from '../../subject/objects.ts';
 import { withoutSecret } from '../secrets.ts';
+import { lastLegOf } from './requests.ts';
 
 const shortAnswer = 20;
 const longestAnswer = 32;
@@ -21,7 +22,16 @@ const secretFields = [
 
 export function answerOf(world: World, way: Way): string {
   const page = pageOf(world.kernel.state, way.id);
-  return page === '' || mayKnowSecret(world, way) ? '' : headlineOf(withoutSecret(world, page));
+  if (page === '' || mayKnowSecret(world, way)) return '';
+  return quoteOf(withoutSecret(world, page), lastLegOf(way).server?.pod?.name ?? '');
+}
+
+/** An image without pages answers with its own name and that of its pod. Only the end of that line tells the pods apart. */
+export function quoteOf(page: string, pod: string): string {
+  const line = page.trim();
+  const [end] = /(?<=-)[a-z\d]{5}$/.exec(pod) ?? [];
+  const isSigned = end !== undefined && /^\S+\/\S+ on /.test(line) && line.endsWith(` ${pod}`);
+  return isSigned ? `…${end}` : headlineOf(page);
 }
 
 /** Whether a pod that has worked on the request has a Secret. It may print an old value, or a part of one, which no comparison finds. */

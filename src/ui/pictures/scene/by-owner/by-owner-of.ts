@@ -7,6 +7,7 @@ import { linksOfUse } from '../../facts/objects/use-links.ts';
 import { noPods, type Thing } from '../../facts/thing.ts';
 import type { Caller } from '../../facts/traffic/callers.ts';
 import { entranceThingOf } from '../../facts/traffic/entrances.ts';
+import { withAdmittingLabels } from '../../facts/traffic/gateways.ts';
 import type { View } from '../../facts/view.ts';
 import { hasEntry, namesOfEntries } from '../../subject/entries.ts';
 import type { Subject } from '../../subject/subject.ts';
@@ -53,7 +54,10 @@ function arranged(subject: View): ByOwnerScene {
     plans[0];
   const filled = plans.map(
     (plan): Group => ({
-      frame: plan.frame === undefined ? undefined : objectThingOf(subject, plan.frame),
+      frame:
+        plan.frame === undefined
+          ? undefined
+          : withAdmittingLabels(subject, objectThingOf(subject, plan.frame), rest.targets),
       visitors: outside
         .filter((caller) => homeOf(caller) === plan)
         .map(({ visitor }) => ({ ...visitor, key: senderKey(visitor.key, twice) })),

@@ -126,7 +126,8 @@ function framesOf(world: World, { named }: Wanted, stops: readonly Stop[], calle
   const anchorOf = ({ targets, tier }: Stop) =>
     tier ? (tier.boxes[0] ?? tier.services[0]) : targets.find((target) => isRoute(target));
   const anchors = stops.flatMap((stop) => anchorOf(stop) ?? []);
-  const hasSeveral = new Set([...anchors, ...callers].map(namespaceOf)).size > 1;
+  const gateways = stops.flatMap(({ targets }) => targets.filter((target) => target.startsWith('gateway/')));
+  const hasSeveral = new Set([...anchors, ...gateways, ...callers].map(namespaceOf)).size > 1;
   const frameOf = (anchor: string) => {
     const namespace = namespaceOf(anchor);
     const annotations = objectNamed(world.kernel.state, anchor)?.metadata.annotations;

@@ -6,6 +6,7 @@ import { flow, loose, nothing, type Piece, type Placed, placed, row, stack, with
 import { tallyPiece, visitorPiece } from '../shapes/visitor.ts';
 import type { OwnerContext } from './form.ts';
 import { layersPiece } from './layers.ts';
+import { choicesIn, rulePieces, withoutChoices } from './rules.ts';
 import { type TierPiece, tierPiece } from './tier.ts';
 
 /** A wide visitor has its name and its address in one line. It gives up width to keep the entrance beside it. */
@@ -18,8 +19,10 @@ export function applicationPiece(context: OwnerContext, group: Group, width: num
   const { isTight } = context;
   const gap = isTight ? 20 : 36;
   const isDown = context.form.tiers === 'down';
-  const fork = forkOf(group.entrance, context.scene.links);
-  const entrance = fork ? forkPieces(context, fork, gap) : group.entrance.map((thing) => cardPiece(context, thing));
+  const choices = choicesIn(group, context);
+  const stops = group.entrance.map((thing) => withoutChoices(thing, choices));
+  const fork = forkOf(stops, context.scene.links);
+  const entrance = fork ? forkPieces(context, fork, gap) : stops.map((thing) => cardPiece(context, thing));
   const free = width - entrance.reduce((sum, piece) => sum + piece.width + gap, 0);
   const lowWidth = free < lowVisitorWidths.least ? lowVisitorWidths.most : Math.min(free, lowVisitorWidths.most);
   const visitors = stack(
@@ -34,12 +37,11 @@ export function applicationPiece(context: OwnerContext, group: Group, width: num
     fork ? foldedFork(context, fork, visitors, width) : flow([visitors, ...entrance], width, [gap, foldDrop]);
   const start = isFolded ? folded() : inOneRow;
   if (context.form.tiers === 'layers') return layersPiece(context, start, group.tiers, width);
-  const services = group.tiers.map((tier) =>
-    row(
-      tier.services.map((service) => cardPiece(context, service, isDown ? { most: 150 } : {})),
-      gap / 2,
-    ),
-  );
+  const services = group.tiers.map((tier) => {
+    const cards = tier.services.map((service) => cardPiece(context, service, isDown ? { most: 150 } : {}));
+    const rules = rulePieces(context, tier, choices);
+    return rules.length > 0 ? stack([row(rules, gap / 2), row(cards, gap / 2)], foldDrop) : row(cards, gap / 2);
+  });
   if (isDown) return stack([start, downwards(context, group, services, width)], entrance.length > 0 ? foldDrop : 8, 0);
   const tiers = tiersOf(context, group, width, gap, isAlone && group.entrance.length === 0);
   const [first] = group.visitors;

@@ -8,6 +8,7 @@ import type { DrawingRoom } from '../room.ts';
 import { drawingOf, fitScene } from '../shapes/fit.ts';
 import { shapeAt, wiringOf } from '../shapes/wires.ts';
 import { groupsPiece } from './groups.ts';
+import { throughRules } from './rules.ts';
 
 export function drawByOwner(scene: ByOwnerScene, room: DrawingRoom): Drawing {
   const fitted = (groups: readonly Group[]) =>
@@ -18,7 +19,8 @@ export function drawByOwner(scene: ByOwnerScene, room: DrawingRoom): Drawing {
   );
   // The groups that stay get the room of those that are left out.
   const { context, piece, zoom } = drawn.length < scene.groups.length ? fitted(drawn) : whole;
-  const { flights, signs, wires } = wiringOf({ ...context, scene: withStandIns(scene, piece.shapes) }, piece.shapes);
+  const wired = withStandIns(throughRules(scene, piece.shapes), piece.shapes);
+  const { flights, signs, wires } = wiringOf({ ...context, scene: wired }, piece.shapes);
   return { ...drawingOf({ ...piece, shapes: [...piece.shapes, ...signs] }), zoom, wires, flights };
 }
 
