@@ -33,19 +33,16 @@ steps:
   - { id: twice, ask: { options: [refused, errors, served], answer: served, observeAt: attach } }
   - { id: attach, creates: [httproute/web] }
   - id: switch
-    controls:
-      - { at: httproute/web, en: Read status, es: Leer estado, run: "kubectl describe httproute web | grep Reason" }
     goals: [switched]
     solution: ["kubectl delete ingress web"]
     decoys: [["kubectl delete httproute web"], ["kubectl delete gateway door", "kubectl delete ingress web"]]
   - id: foreign
     picture: [pod/bakery/customer, ingress/bakery/cakes, gateway/door, httproute/bakery/cakes, service/bakery/cakes]
-    controls: []
     ask: { options: [attached, error, ignored], answer: ignored, observeAt: sam, shownBy: [NotAllowedByListeners] }
   - { id: sam, creates: [httproute/bakery/cakes] }
   - { id: allow }
   - { id: move, goals: [accepted, moved] }
-  - { id: debrief }
+  - { id: debrief, picture: [pod/bakery/customer, gateway/door, httproute/bakery/cakes, service/bakery/cakes] }
 goals:
   switched:
     objects: { kind: ingresses, count: 0 }

@@ -24,11 +24,9 @@ world:
 picture: [pod/client, service/menu, addresses]
 steps:
   - { id: see }
-  - id: call
-    controls: [{ at: pod/client, en: Call menu, es: Llamar a menu, run: kubectl exec client -- curl -sS menu }]
-  - { id: replace, controls: [deployment/menu] }
+  - { id: call }
+  - { id: replace }
   - id: expose
-    controls: []
     picture: [pod/client, service/web, addresses]
     goals: [exposed]
     shortCuts: { recreate: right }
@@ -39,7 +37,7 @@ steps:
   - { id: tidy }
   - id: fix
     goals: [back]
-    marks: { at: service/web, en: no pod has app=website, es: ninguno tiene app=website }
+    marks: { at: service/web, en: no pod has app=website, es: ningún pod tiene app=website }
   - { id: debrief }
 goals:
   exposed:

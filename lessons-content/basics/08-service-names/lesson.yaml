@@ -22,22 +22,20 @@ world:
   files: [recreate.sh, rename.sh]
 picture: [dns, service/menu, addresses]
 steps:
-  - id: name
-    controls: [{ at: dns, en: Ask, es: Consultar, run: kubectl exec deployment/board -- nslookup menu.default.svc.cluster.local }]
-  - { id: board, picture: [env/board/MENU_URL, addresses], controls: [] }
+  - { id: name }
+  - { id: board, picture: [env/board/MENU_URL, addresses] }
   - id: change
     goals: [by-name]
     solution: ["sed -i 's/10.96.0.50/menu/' board.yaml", "kubectl apply -f board.yaml"]
     decoys: [["sed -i 's/10.96.0.50/menu:5000/' board.yaml", "kubectl apply -f board.yaml"]]
   - { id: predict, ask: { options: [works, restart, edit], answer: works, observeAt: recreate, shownBy: [espresso] } }
-  - id: recreate
-    controls: [{ at: service/menu, en: Recreate, es: Recrear, run: sh recreate.sh }]
-  - { id: rename, picture: [env/board/MENU_URL, addresses], controls: [] }
+  - { id: recreate }
+  - { id: rename, picture: [env/board/MENU_URL] }
   - id: fix
     symptomOnly: true
     goals: [again]
-    marks: { at: deployment/board, en: Service was renamed, es: Service renombrado }
-  - { id: debrief }
+    marks: { at: deployment/board, en: it calls a name that no Service has, es: llama a un nombre que ningún Service tiene }
+  - { id: debrief, picture: [env/board/MENU_URL, addresses] }
 goals:
   by-name:
     like: { target: deployment/board, has: { spec: { template: { spec: { containers: [{ env: [{ name: MENU_URL, value: { $has: menu, $not: { $has: 10.96. } } }] }] } } } } }

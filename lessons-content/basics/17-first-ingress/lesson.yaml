@@ -26,31 +26,30 @@ world:
   breaks:
     - { at: 0s, run: "echo '192.168.56.240 cafe.example menu.cafe.example' >> /etc/hosts" }
 picture: [laptop, ingress/menu, service/menu, service/wine]
-controls:
-  - { at: laptop, en: Get /, es: Pedir /, run: curl -sS menu.cafe.example }
-  - { at: laptop, en: Get /wine, es: Pedir /wine, run: curl -sS menu.cafe.example/wine }
 steps:
   - { id: see }
   - { id: controller }
   - id: create
     picture: [laptop, ingress/web, service/web]
-    controls: []
     goals: [public]
     solution: ["kubectl create ingress web --rule='cafe.example/*=web:80'"]
-    decoys: [["kubectl create ingress web --rule='cafe.example/*=web:8080'"], ["kubectl create ingress web --rule='cafe.example/*=menu:80'"]]
+    decoys: [["kubectl create ingress web --rule='cafe.example/*=web:8080'"], ["kubectl create ingress web --rule='cafe.example/*=menu:80'"], ["kubectl create ingress web --rule='cafe.example/=web:80'"]]
   - { id: predict, ask: { options: [web, menu, error], answer: error, observeAt: address, shownBy: ["404"] } }
   - { id: address }
   - { id: sam, picture: [laptop, ingress/web, service/web] }
   - id: fix
     symptomOnly: true
     goals: [again]
-    marks: { at: ingress/web, en: Service web has no port 80, es: el Service web no tiene puerto 80 }
+    marks: { at: ingress/web, en: Service web has no port 80, es: el Service web no tiene el puerto 80 }
   - { id: debrief }
 goals:
   public:
     reach: { from: laptop, to: "http://cafe.example/", says: Cafe Luna }
     and:
       - { like: { target: ingress/web, has: { spec: { rules: [{ host: cafe.example, http: { paths: [{ backend: { service: { name: web } } }] } }] } } } }
+      - succeeds: >-
+          kubectl get ingress web -o jsonpath='{.spec.rules[*].http.paths[*].pathType}' | grep -qE 'Prefix|Specific' ||
+          found 'Without the *, the rule matches only the path / itself.' 'Sin el *, la regla solo vale para la ruta / exacta.'
     stableFor: 1s
   again:
     reach: { from: laptop, to: "http://cafe.example/", says: Cafe Luna }
