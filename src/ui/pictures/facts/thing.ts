@@ -197,6 +197,8 @@ export interface Link extends State {
   readonly to: string;
   /** A packet filter stops the requests on it. If its pod stands inside a wall, the scene ends the link there. */
   readonly isFiltered?: boolean | undefined;
+  /** On a link that ends at a wall or a gate, the keys of those whom it stops. If undefined, it stops all. */
+  readonly senders?: readonly string[] | undefined;
 }
 
 /** How a visitor's requests went in one cell of its strip. `silent`: it sent none. */

@@ -4,7 +4,18 @@ import type { Language } from '../../../sim/lib/language.ts';
 import type { ReplayedHop } from '../../cluster/time/traffic-view.ts';
 import type { Health } from '../../words/health.ts';
 import type { CloseUp } from '../close-ups/close-up.ts';
-import type { ControlPlane, DetailKind, Link, NodeBox, Owner, Pods, Thing, Trip, Visitor } from '../facts/thing.ts';
+import type {
+  ControlPlane,
+  DetailKind,
+  Link,
+  NodeBox,
+  Owner,
+  Pod,
+  Pods,
+  Thing,
+  Trip,
+  Visitor,
+} from '../facts/thing.ts';
 
 export type ClusterScene = ByNodeScene | ByOwnerScene;
 
@@ -37,6 +48,7 @@ export interface ByOwnerScene extends Arranged {
 export interface Group {
   /** A namespace or a release, which is drawn around the group. */
   readonly frame?: Thing | undefined;
+  readonly gate?: Gate | undefined;
   readonly visitors: readonly Visitor[];
   /** The visitors do not belong to the frame, and stand before it. */
   readonly hasGuests?: boolean | undefined;
@@ -46,6 +58,14 @@ export interface Group {
   readonly tiers: readonly Tier[];
   /** The number of further tiers in its frame, which a medium only counts. */
   readonly furtherCount?: number | undefined;
+}
+
+/** Pod Security, in the frame of a namespace that sets a level. */
+export interface Gate {
+  /** Its rules are the modes with their levels. It is `good` if it enforces one, and `off` if it lets every pod in. */
+  readonly barrier: Thing;
+  /** They stand outside, each with a link that ends at the barrier. */
+  readonly refused: readonly Pod[];
 }
 
 /** The pods behind one Service, or of one workload, with what they use. Any of its parts may be empty. */
@@ -149,8 +169,14 @@ export function thingsOf(scene: ClusterScene): Thing[] {
   return scene.kind === 'byNode' ? thingsByNode(scene) : scene.groups.flatMap(thingsOfGroup);
 }
 
-export function thingsOfGroup({ entrance, frame, tiers, visitors }: Group): Thing[] {
-  return [frame ?? [], visitors, entrance, tiers.flatMap(thingsOfTier)].flat();
+export function thingsOfGroup({ entrance, frame, gate, tiers, visitors }: Group): Thing[] {
+  return [
+    frame ?? [],
+    gate ? [gate.barrier, ...gate.refused] : [],
+    visitors,
+    entrance,
+    tiers.flatMap(thingsOfTier),
+  ].flat();
 }
 
 export function thingsOfTier({ chains, owners, pods, services, sources, wall }: Tier): Thing[] {

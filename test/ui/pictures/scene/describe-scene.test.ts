@@ -76,3 +76,8 @@ test('the total of lost requests is said once the failures have ended', () => {
   expect(said('answered')).toContain('visitor has lost 19 requests in all.');
   expect(said('failed').join()).not.toContain('19');
 });
+
+test('a wall and a gate name those whom they stop', () => {
+  expect(describeScene(samples.policy)).toContain('Problem: NetworkPolicy only-web stops stranger.');
+  expect(describeScene(samples.gate)).toContain('Problem: Pod Security gate stops test.');
+});

@@ -284,10 +284,21 @@ function policy(): ByOwnerScene {
       askedDetails: ['rule'],
       links: [
         link('traffic', web, service),
-        link('traffic', stranger, service, broken('')),
+        link('traffic', stranger, service),
         link('traffic', service, db),
+        { ...link('traffic', service, wall, broken('blocked')), senders: [stranger.key] },
       ],
     },
+  );
+}
+
+function gate(): ByOwnerScene {
+  const barrier = thing('policy', '', 'Pod Security gate', [detail('rule', 'enforce', 'restricted')]);
+  const refused = pod('test', 'wanted', [], { ...broken('refused'), isMissing: true, isRefused: true });
+  const tiers = [tier({ owners: [owner('Deployment', 'web', [pod('x4k2p')])] })];
+  return byOwner(
+    [group(tiers, { frame: thing('namespace', 'Namespace', 'shop'), gate: { barrier, refused: [refused] } })],
+    { askedDetails: ['rule'], links: [{ ...link('traffic', refused, barrier, broken('')), senders: [refused.key] }] },
   );
 }
 
@@ -354,6 +365,7 @@ export const samples = {
   volume: volume(),
   ownClaims: ownClaims(),
   policy: policy(),
+  gate: gate(),
   namespaces: namespaces(),
   role: role(),
   fork: fork(),

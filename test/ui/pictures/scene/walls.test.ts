@@ -27,3 +27,18 @@ test('the wall is not blamed for another failure, nor if it is not enforced or t
   expect(endsWith(blocked, { ...wall, health: 'warning' })).toEqual(atPods);
   expect(endsWith({ ...blocked, health: 'unrevealed' })).toEqual(atPods);
 });
+
+test('a wall that admits one visitor and stops another has both ways, and names only the one that it stops', () => {
+  const tiers = [tier({ services: [service], wall, owners: [owner('Deployment', 'web', [one])] })];
+  const links = [
+    { ...link('traffic', service, one), senders: ['till'] },
+    { ...link('traffic', service, one), ...blocked, senders: ['guest'] },
+  ];
+  const trips = ['till', 'guest'].map((key) => ({ key, way: [key, service.key, one.key], isAnswered: false }));
+  const scene = stoppedAtWalls(byOwner([group(tiers)], { links, trips }));
+  expect(scene.links.map(({ senders, to }) => [to, senders])).toEqual([
+    [one.key, undefined],
+    [wall.key, ['guest']],
+  ]);
+  expect(scene.trips.map(({ way }) => way.at(-1))).toEqual([one.key, wall.key]);
+});

@@ -275,3 +275,17 @@ it.each([['laptop'], ['phone']] as const)(
     }
   },
 );
+
+it.each([
+  ['wall', samples.policy, 'traffic pod/default/stranger networkpolicy/default/only-web'],
+  ['gate', samples.gate, 'traffic pod/default/test /default/Pod Security gate'],
+])('the one whom a %s stops has a wire of its own, with its cross at the end', (_, scene, key) => {
+  const { shapes, wires } = drawByOwner(scene, rooms.laptop);
+  const cross = shapes.find((shape) => shape.key === key)!;
+  const end = wires
+    .find((wire) => wire.key === key)!
+    .path.match(/-?[\d.]+/g)!
+    .slice(-2)
+    .map(Number);
+  expect(end).toEqual([expect.closeTo(cross.x + cross.width / 2, 0), expect.closeTo(cross.y + cross.height / 2, 0)]);
+});

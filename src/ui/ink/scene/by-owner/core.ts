@@ -1,20 +1,11 @@
 /** The middle of a tier: its workloads and its pods without an owner, inside the wall of a policy. */
 import type { Detail, Owner, Pod, Thing } from '../../../pictures/facts/thing.ts';
 import type { Tier } from '../../../pictures/scene/cluster-scene.ts';
-import {
-  type Block,
-  beside,
-  keyed,
-  lines,
-  noBlock,
-  stacked,
-  widestOf,
-  widthInEdge,
-  writeInEdge,
-} from '../parts/block.ts';
+import { type Block, beside, lines, noBlock, stacked, widestOf, widthInEdge, writeInEdge } from '../parts/block.ts';
 import { detailRows } from '../parts/details.ts';
 import { edgeOf } from '../parts/look.ts';
 import { dot, flowed, type Phrase, separated, span, widthOf } from '../parts/phrase.ts';
+import type { Area, Sheet } from '../parts/sheet.ts';
 import { headingOf } from '../parts/things.ts';
 import { keysOfCore } from './members.ts';
 import { ownerBox } from './owner-box.ts';
@@ -57,7 +48,10 @@ export function coreOf(tier: Tier, pen: Pen, reach: number): Block {
     ownerBox(owner, pen, manner, owners.length + planned > 1 ? 0 : wall ? longestLabel : reach),
   );
   const core = beside([...boxes, isLowered ? stacked([lines([[]]), loose]) : loose], planned > 0 ? 2 : 1);
-  return wall ? walled(wall, holdsBus(tier, pen) ? stacked([lines([[]]), core]) : core, pen) : core;
+  if (!wall) return core;
+  // In a low room, a Service takes the row of the lower edge.
+  const isClosed = pen.form.hasBus || services.length === 0;
+  return walled(wall, holdsBus(tier, pen) ? stacked([lines([[]]), core]) : core, pen, isClosed);
 }
 
 /** Where a pod's own claim stands in its row, a mount need not name it, and leaves its room to the word of a pod that is not Ready. */
@@ -77,33 +71,48 @@ function ownersOf({ chains, hasOwnClaims, owners }: Tier): readonly Owner[] {
  * A double line around the pods. Requests come from above, so its rules stand there, beside the door; those that are too long stand below the pods.
  * Without a row for its lower edge, its name stands in the upper one.
  */
-function walled(wall: Thing, core: Block, pen: Pen): Block {
-  const { form, scene } = pen;
-  const title = headingOf(wall, pen, form);
+function walled(wall: Thing, core: Block, pen: Pen, isClosed: boolean): Block {
+  const title = headingOf(wall, pen, pen.form);
   const rules = detailRows(wall, pen);
-  const upper = (own: readonly Phrase[]) => separated([form.hasBus ? [] : title, ...own], dot);
+  const upper = (own: readonly Phrase[]) => separated([isClosed ? [] : title, ...own], dot);
   const isInEdge = widthOf(upper(rules)) <= longestLabel;
   const label = upper(isInEdge ? rules : []);
   const inside = stacked([core, lines(isInEdge ? [] : flowed(rules, Math.max(core.width, widthOf(title)), dot))]);
-  const { style } = edgeOf(wall, scene, 'plain');
-  const [side, line] = wall.isMissing ? ['┆', '╌'] : ['║', '═'];
-  const edge = (ends: string, width: number) => [span(ends[0] + line.repeat(width - 2) + ends[1], style)];
-  return keyed(wall.key, {
+  const height = inside.height + 1 + Number(isClosed);
+  return {
     width: Math.max(inside.width + 4, doorOffset + widthInEdge(label), widthInEdge(title)),
     widest: widestOf(inside) + 4,
-    height: inside.height + 1 + Number(form.hasBus),
+    height,
     draw(sheet, area) {
       const { width, x, y } = area;
-      const bottom = y + inside.height + 1;
-      for (let row = y + 1; row < bottom; row++)
-        for (const column of [x, x + width - 1]) sheet.put(column, row, side, style);
-      sheet.phrase(x, y, edge('╔╗', width));
+      drawWall(sheet, { ...area, height }, wall, pen, { isOpenBelow: !isClosed });
       writeInEdge(sheet, { ...area, x: x + doorOffset }, label);
-      if (form.hasBus) {
-        sheet.phrase(x, bottom, edge('╚╝', width));
-        writeInEdge(sheet, { ...area, y: bottom }, title);
-      }
+      if (isClosed) writeInEdge(sheet, { ...area, y: y + height - 1 }, title);
       inside.draw(sheet, { x: x + 2, y: y + 1, width: width - 4, height: inside.height });
     },
-  });
+  };
+}
+
+interface WallForm {
+  /** In the upper edge. */
+  readonly title?: Phrase;
+  /** The row of a gap in its left side, counted from its upper edge. */
+  readonly door?: number | undefined;
+  readonly isOpenBelow?: boolean;
+}
+
+export function drawWall(sheet: Sheet, area: Area, wall: Thing, { scene }: Pen, form: WallForm): void {
+  const { door, isOpenBelow, title = [] } = form;
+  const { height, width, x, y } = area;
+  const { style } = edgeOf(wall, scene, 'plain');
+  const [side, line] = wall.isMissing ? ['┆', '╌'] : ['║', '═'];
+  const edge = (ends: string) => [span(ends[0] + line.repeat(width - 2) + ends[1], style)];
+  for (let down = 1; down < height; down++) {
+    if (down !== door) sheet.put(x, y + down, side, style);
+    sheet.put(x + width - 1, y + down, side, style);
+  }
+  sheet.phrase(x, y, edge('╔╗'));
+  if (!isOpenBelow) sheet.phrase(x, y + height - 1, edge('╚╝'));
+  writeInEdge(sheet, area, title);
+  sheet.areas.set(wall.key, area);
 }

@@ -10,7 +10,7 @@ export interface Outline {
   readonly called: ReadonlySet<string>;
   /** By a key, the traffic that leaves it. */
   readonly leaving: ReadonlyMap<string, readonly Link[]>;
-  /** A route is the way into a few tiers. It often has the name of its Service, so only their kinds tell them apart. */
+  /** A route is the way into a few tiers. A route or a frame often has the name of its Service, so only their kinds tell them apart. */
   readonly needsKinds: boolean;
   readonly names: ReadonlyMap<string, string>;
 }
@@ -27,7 +27,8 @@ export function outlineOf(scene: ByOwnerScene): Outline {
     called: new Set(traffic.map(({ to }) => to)),
     leaving,
     needsKinds:
-      tiers.length <= 2 && scene.groups.some(({ entrance }) => entrance.some(({ shape }) => shape === 'route')),
+      tiers.length <= 2 &&
+      scene.groups.some(({ entrance, frame }) => frame || entrance.some(({ shape }) => shape === 'route')),
     names: new Map(thingsOf(scene).map(({ key, name }) => [key, name])),
   };
 }

@@ -54,10 +54,11 @@ export function callerOf(subject: Subject, sender: Sender, outage?: State): Call
   const result = hasResult ? resultOf(subject, sender) : undefined;
   const strip = isSteady || !result ? steady : stripOfCommands(subject, sender, result);
   const words = trafficWords[language];
-  const stateOf = ({ isWell, word }: Result): State => {
+  const stateOf = ({ code, isWell, word }: Result): State => {
     // A goal may give up on a request that the visitor still gets an answer to.
     if (latest === 'slow') return warning(words.slow);
-    return isWell ? good(word) : broken(word);
+    // A request that gets through although a goal forbids it is not lost.
+    return isWell ? good(word) : (code === 0 ? warning : broken)(word);
   };
   const last = requests.at(-1);
   const visitor: Visitor = {

@@ -131,7 +131,7 @@ function resultOfGoals(subject: Subject, { from, url, way }: Sender): Result | u
     const isWell = state.since !== undefined || state.reason !== undefined || (state.passed ?? 0) > 0;
     const own = { request: predicate.to, answer: '', isWell };
     const status = predicate.kind === 'reach' ? predicate.status : 200;
-    if (status === 0) return { ...own, code: 0, word: isWell ? words.blocked : words.getsThrough };
+    if (status === 0) return { ...own, code: 0, word: isWell ? words.noAnswer : words.getsThrough };
     const code = isWell ? status : (state.outcome ?? 'fails');
     const page = isWell && predicate.kind === 'reach' ? (predicate.says ?? '') : '';
     const answer = fragmentOf(withoutSecret(world, page));

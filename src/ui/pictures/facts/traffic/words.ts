@@ -61,7 +61,7 @@ const spanish: TrafficWords = {
   unknownName: 'no se resuelve',
   wrongPage: 'página errónea',
   blocked: 'bloqueada',
-  getsThrough: 'logra pasar',
+  getsThrough: 'consigue entrar',
   endpoints: (count) => (count === 0 ? 'sin endpoints' : count === 1 ? '1 endpoint' : `${count} endpoints`),
   noRule: 'sin regla',
   oldRules: 'reglas viejas',

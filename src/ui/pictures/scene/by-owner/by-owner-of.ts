@@ -4,7 +4,7 @@ import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import { isKustomization } from '../../facts/objects/kustomization.ts';
 import { objectThingOf } from '../../facts/objects/object-of.ts';
 import { linksOfUse } from '../../facts/objects/use-links.ts';
-import { noPods, type Thing } from '../../facts/thing.ts';
+import { isTrouble, noPods, type Thing } from '../../facts/thing.ts';
 import type { Caller } from '../../facts/traffic/callers.ts';
 import { entranceThingOf } from '../../facts/traffic/entrances.ts';
 import { withAdmittingLabels } from '../../facts/traffic/gateways.ts';
@@ -16,18 +16,27 @@ import { chosenDetailsOf } from '../chosen.ts';
 import { type ByOwnerScene, type Group, noAttention, thingsOfGroup } from '../cluster-scene.ts';
 import { senderKey, sentFromVisitors } from '../drawn-twice.ts';
 import { withoutSecrets } from '../secrecy/without-secrets.ts';
+import { withGates } from './gates.ts';
 import { groupsOf } from './groups.ts';
 import { notesOf } from './notes.ts';
 import { type GroupPlan, targetsOfTier } from './plan.ts';
 import { tierOf } from './tier-of.ts';
 import { tiersOf, type Wanted } from './tiers.ts';
-import { stoppedAtWalls } from './walls.ts';
+import { bySenderAtWalls, stoppedAtWalls } from './walls.ts';
 import { wantedOf } from './wanted.ts';
 
 const mostVisitors = 3;
 
 export function byOwnerOf(subject: Subject): ByOwnerScene {
-  return stoppedAtWalls(withoutSecrets(subject, arranged));
+  const scene = withGates(stoppedAtWalls(withoutSecrets(subject, arranged)), subject);
+  return { ...scene, groups: scene.groups.map(withoutPodCount) };
+}
+
+/** A frame may hold only some pods of its namespace, and their count would contradict it. */
+function withoutPodCount(group: Group): Group {
+  const { frame, tiers } = group;
+  const isCounted = frame?.shape === 'namespace' && !frame.isMissing && !isTrouble(frame) && tiers.length > 0;
+  return isCounted ? { ...group, frame: { ...frame, word: '' } } : group;
 }
 
 function arranged(subject: View): ByOwnerScene {
@@ -72,11 +81,17 @@ function arranged(subject: View): ByOwnerScene {
   const things = groups.flatMap(thingsOfGroup);
   const keys = new Set(things.map(({ key }) => key));
   const sent = sentFromVisitors(traffic, twice);
+  const ways = callers.map((caller) => ({
+    sender: senderKey(caller.visitor.key, twice),
+    stops: caller.way,
+    links: () => facts.trafficOf(subject, [caller], []).links,
+  }));
+  const links = [...bySenderAtWalls(sent.links, groups, ways), ...linksOfUse(subject, things)];
   return {
     kind: 'byOwner',
     language: subject.language,
     groups,
-    links: [...sent.links, ...linksOfUse(subject, things)].filter(({ from, to }) => keys.has(from) && keys.has(to)),
+    links: links.filter(({ from, to }) => keys.has(from) && keys.has(to)),
     trips: sent.trips,
     notes: notesOf(subject, groups, leftOut),
     attention: noAttention,

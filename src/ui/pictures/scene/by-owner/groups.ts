@@ -1,7 +1,7 @@
 /** Puts the tiers into groups: one for each application, in the order of its calls, within the frame of its release or namespace. */
 
 import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
-import type { World } from '../../../../sim/cluster/world.ts';
+import { needsFrame } from '../../facts/pod-security.ts';
 import { isRoute } from '../../facts/traffic/routes.ts';
 import type { View } from '../../facts/view.ts';
 import { type GroupPlan, isEntrance, isFrame, RELEASE, type TierPlan, targetsOfTier } from './plan.ts';
@@ -35,7 +35,7 @@ export function groupsOf(subject: View, wanted: Wanted, tiers: readonly TierPlan
   ].sort((a, b) => rankOf(a) - rankOf(b));
   const calls = callsAmong(subject, stops);
   const named = stops.filter(({ targets }) => targets.some((each) => wanted.named.includes(each)));
-  const frames = framesOf(subject.world, wanted, stops, callers);
+  const frames = framesOf(subject, wanted, stops, callers);
   const applications = connected(stops, calls, named).map((members) => [
     ...named.filter((stop) => members.includes(stop)),
     ...inCallingOrder(
@@ -120,8 +120,9 @@ function inCallingOrder(stops: readonly Stop[], calls: ReadonlyMap<Stop, readonl
   return sorted.sort((a, b) => (depths.get(a) ?? 0) - (depths.get(b) ?? 0));
 }
 
-/** A release is drawn around its objects. A namespace is, if the entries name it or if several are drawn. */
-function framesOf(world: World, { named }: Wanted, stops: readonly Stop[], callers: readonly string[]) {
+/** A release is drawn around its objects. A namespace is, if the entries name it, if several are drawn, or for its gate. */
+function framesOf(subject: View, { named }: Wanted, stops: readonly Stop[], callers: readonly string[]) {
+  const { world } = subject;
   const namespaceOf = (target: string) => partsOfTarget(target).namespace;
   const anchorOf = ({ targets, tier }: Stop) =>
     tier ? (tier.boxes[0] ?? tier.services[0]) : targets.find((target) => isRoute(target));
@@ -134,7 +135,7 @@ function framesOf(world: World, { named }: Wanted, stops: readonly Stop[], calle
     const release = `release/${namespace}/${annotations?.[RELEASE] ?? partsOfTarget(anchor).name}`;
     if (annotations?.[RELEASE] || named.includes(release)) return release;
     const own = `namespace/default/${namespace}`;
-    return hasSeveral || named.includes(own) ? own : undefined;
+    return hasSeveral || named.includes(own) || needsFrame(subject, namespace) ? own : undefined;
   };
   const frames = new Map<Stop, string | undefined>();
   for (const stop of stops) {

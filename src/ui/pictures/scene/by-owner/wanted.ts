@@ -30,7 +30,10 @@ export function wantedOf(subject: View, callers: readonly Caller[]): Wanted {
       ...own.flatMap(withParts),
     ]),
   ];
-  const chosen = [...named, ...(isUnnamed ? madeOf(subject) : chosenOf(subject)).flatMap(withParts)];
+  // If the entries choose among the things of a namespace, a change of that namespace brings no others.
+  const chosenFrom = own.map((target) => `namespace/default/${partsOfTarget(target).namespace}`);
+  const touched = isUnnamed ? madeOf(subject) : chosenOf(subject).filter((target) => !chosenFrom.includes(target));
+  const chosen = [...named, ...touched.flatMap(withParts)];
   const ways = callers.flatMap(({ way }) =>
     way.some((target) => chosen.includes(target)) ? way.filter((each) => isEntrance(each) || isService(each)) : [],
   );

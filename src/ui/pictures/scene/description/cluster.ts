@@ -55,6 +55,7 @@ export function clusterSentences(drawn: ClusterScene): string[] {
     // A bare name says nothing that its link does not.
     ...ofThings.filter((sentence) => !linked.includes(sentence)),
     ...linkSentences(speaker, scene.links, things),
+    ...scene.links.flatMap((link) => stopSentences(speaker, link, things)),
     ...attentionSentences(speaker, scene, things),
   ];
 }
@@ -119,19 +120,19 @@ export function visitSentences(speaker: Speaker, outcomes: readonly (Visit['outc
 }
 
 function groupSentences(speaker: Speaker, group: Group): string[] {
-  const { entrance, frame, tiers } = group;
+  const { entrance, frame, gate, tiers } = group;
   const inner = new Set<Thing>(
     tiers.flatMap(({ owners }) =>
       owners.flatMap((owner) => [...owner.owners, ...[owner, ...owner.owners].flatMap(({ pods }) => pods.listed)]),
     ),
   );
-  const held = thingsOfGroup(group).filter(
+  const held = thingsOfGroup({ ...group, gate: undefined }).filter(
     (thing) => thing !== frame && thing.shape !== 'visitor' && !thing.isMissing && !inner.has(thing),
   );
   return [
     ...(frame ? sentencesOf(speaker, frame) : []),
     ...(frame && held.length > 0 ? [speaker.words.holds(titleOf(frame), listOf(speaker, held.map(titleOf)))] : []),
-    ...entrance.flatMap((thing) => sentencesOf(speaker, thing)),
+    ...[gate?.barrier ?? [], entrance].flat().flatMap((thing) => sentencesOf(speaker, thing)),
     ...tiers.flatMap((tier) => tierSentences(speaker, tier)),
   ];
 }
@@ -215,7 +216,7 @@ function linkSentences(speaker: Speaker, links: readonly Link[], things: Readonl
   const { words } = speaker;
   const ended = links.flatMap((link) => {
     const [from, to] = [things.get(link.from), things.get(link.to)];
-    return from && to ? { link, from, to } : [];
+    return from && to && !link.senders ? { link, from, to } : [];
   });
   const stateOf = ({ health, kind, word }: Link) => `${kind} ${health === 'broken'} ${health === 'unknown'} ${word}`;
   const fans = groupedBy(ended, ({ from, link }) => `${from.key} ${stateOf(link)}`).map((alike) => ({
@@ -254,6 +255,14 @@ function linkSentences(speaker: Speaker, links: readonly Link[], things: Readonl
       `${sentenceFrom(title)}${link.word && ` (${link.word})`}`,
     );
   });
+}
+
+/** A wall or a gate names those whom it stops. */
+function stopSentences(speaker: Speaker, link: Link, things: ReadonlyMap<string, Thing>): string[] {
+  const [wall, senders] = [things.get(link.to), (link.senders ?? []).flatMap((key) => things.get(key) ?? [])];
+  if (!wall || senders.length === 0) return [];
+  const names = senders.map(({ name }) => name);
+  return [marked(speaker, link, speaker.words.stops(titleOf(wall), listOf(speaker, names)))];
 }
 
 /** A command's own output has named what it has read, so that is said only if it is a choice among the things. */

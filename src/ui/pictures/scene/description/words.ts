@@ -38,6 +38,7 @@ const en = {
   leader: (component: string, machine: string) => `The leader of ${component} is on ${machine}`,
   holds: (frame: string, things: string) => `${frame} holds ${things}`,
   guards: (wall: string, things: string) => `${wall} guards ${things}`,
+  stops: (wall: string, senders: string) => `${wall} stops ${senders}`,
   // Details
   address: (address: string) => `address ${address}`,
   container: (name: string) => `container ${name}`,
@@ -91,6 +92,7 @@ const es: DescriptionWords = {
   leader: (component, machine) => `El líder de ${component} está en ${machine}`,
   holds: (frame, things) => `${frame} contiene ${things}`,
   guards: (wall, things) => `${wall} protege ${things}`,
+  stops: (wall, senders) => `${wall} no deja pasar a ${senders}`,
   address: (address) => `dirección ${address}`,
   container: (name) => `contenedor ${name}`,
   file: (path) => `archivo ${path}`,

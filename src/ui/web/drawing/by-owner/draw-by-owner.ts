@@ -19,9 +19,25 @@ export function drawByOwner(scene: ByOwnerScene, room: DrawingRoom): Drawing {
   );
   // The groups that stay get the room of those that are left out.
   const { context, piece, zoom } = drawn.length < scene.groups.length ? fitted(drawn) : whole;
-  const wired = withStandIns(throughRules(scene, piece.shapes), piece.shapes);
+  const wired = withStandIns(throughRules(withOwnWires(scene), piece.shapes), piece.shapes);
   const { flights, signs, wires } = wiringOf({ ...context, scene: wired }, piece.shapes);
   return { ...drawingOf({ ...piece, shapes: [...piece.shapes, ...signs] }), zoom, wires, flights };
+}
+
+/** A visitor that a wall stops has a wire of its own to that wall, because a wire from the Service would lie on that of the others. */
+function withOwnWires(scene: ByOwnerScene): ByOwnerScene {
+  const stops = scene.links.flatMap((link) => (link.senders ?? []).map((sender) => ({ link, sender })));
+  const isReplaced = ({ from, senders, to }: Link) =>
+    senders !== undefined || stops.some(({ link, sender }) => sender === from && link.from === to);
+  const links = [
+    ...scene.links.filter((link) => !isReplaced(link)),
+    ...stops.map(({ link, sender }) => ({ ...link, from: sender })),
+  ];
+  const trips = scene.trips.map((trip) => {
+    const stop = stops.find(({ link, sender }) => sender === trip.way[0] && link.to === trip.way.at(-1));
+    return stop ? { ...trip, way: [stop.sender, stop.link.to] } : trip;
+  });
+  return { ...scene, links, trips };
 }
 
 /** A workload that is drawn as one line takes the wires of its pods, and of its Services if they are not drawn. Of several wires, one that is at fault stays. */

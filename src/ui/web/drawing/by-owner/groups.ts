@@ -1,8 +1,8 @@
 /** The groups of a scene stand side by side or in rows, each inside its namespace or release. */
 import { allPodsOf } from '../../../pictures/scene/by-owner/members.ts';
-import type { ByOwnerScene, Group, Tier } from '../../../pictures/scene/cluster-scene.ts';
+import type { ByOwnerScene, Gate, Group, Tier } from '../../../pictures/scene/cluster-scene.ts';
 import type { Size } from '../../frame/drawing.ts';
-import { type BoxOptions, boxPiece, marginOf } from '../shapes/card.ts';
+import { type BoxOptions, boxPiece, cardPiece, marginOf } from '../shapes/card.ts';
 import type { Context } from '../shapes/context.ts';
 import { withLeftOut } from '../shapes/left-out.ts';
 import { flow, nothing, type Piece, row, space, stack } from '../shapes/piece.ts';
@@ -96,9 +96,27 @@ function inColumns(context: OwnerContext, groups: readonly Group[], columns: num
   return flow(pieces, room.width, [gap, gap]);
 }
 
+/** The gate touches its frame, on the left or else above, and the pods that it refuses stand before it. */
+function gatedPiece(context: OwnerContext, gate: Gate, frameIn: (width: number) => Piece, width: number): Piece {
+  const gap = context.isTight ? 24 : 40;
+  const level = { ...context.level, details: ['rule'], mostOfKind: 3 } as const;
+  const barrier = cardPiece({ ...context, level }, gate.barrier);
+  const refused = stack(
+    gate.refused.map((pod) => cardPiece(context, pod)),
+    6,
+  );
+  const way = row([refused, barrier], gap);
+  const beside = row([way, frameIn(width - way.width)], 0);
+  return beside.width <= width ? beside : stack([way, frameIn(width)], 0);
+}
+
 /** Guests stand on the left of the frame, or else above it. Beside them a frame is narrower, and so may be higher than below them. */
 function groupPiece(context: OwnerContext, group: Group, { height, width }: Size, isAlone: boolean): Piece {
-  const { frame, hasGuests, visitors } = group;
+  const { frame, gate, hasGuests, visitors } = group;
+  if (gate) {
+    const rest = (most: number) => groupPiece(context, { ...group, gate: undefined }, { height, width: most }, false);
+    return gatedPiece(context, gate, rest, width);
+  }
   if (!frame) return applicationPiece(context, group, width, isAlone);
   const framed = (own: Group, most: number, options?: BoxOptions) => {
     const content = applicationPiece(context, own, most - 2 * marginOf(context), isAlone && !hasGuests);

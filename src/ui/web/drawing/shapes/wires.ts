@@ -65,8 +65,10 @@ export function bodyOf(shape: Shape): Rectangle {
 export function wiringOf({ scene }: Context, shapes: readonly Shape[], links = scene.links): Wiring {
   const routed = links.flatMap((link) => {
     const [from, to] = [shapeAt(shapes, link.from), shapeAt(shapes, link.to)];
-    const route = from && to && ((link.kind === 'traffic' && callRoute(from, to, shapes)) || routeOf(from, to, shapes));
-    return route ? [{ link, route, hue: /hued hue-\d/.exec(to.looks)?.[0] ?? '' }] : [];
+    const found = from && to && ((link.kind === 'traffic' && callRoute(from, to, shapes)) || routeOf(from, to, shapes));
+    // The cross of a request that a wall or a gate stops stands where it ends.
+    const route = found && link.senders ? { ...found, middle: found.tip[1] } : found;
+    return to && route ? [{ link, route, hue: /hued hue-\d/.exec(to.looks)?.[0] ?? '' }] : [];
   });
   const latest = scene.trips.at(-1)?.way ?? [];
   const wires = routed.flatMap(({ hue, link, route }): Wire[] => {
