@@ -23,11 +23,12 @@ picture: [namespace/default, security]
 steps:
   - { id: see, picture: [namespace/default] }
   - { id: levels, picture: [namespace/default, security] }
-  - { id: warn }
-  - id: warned
-    controls: [{ at: deployment/web, en: Restart, es: Reiniciar, run: kubectl rollout restart deployment web }]
-  - { id: preview, controls: [], ask: { options: [stopped, stay, label], answer: stay, observeAt: enforce, shownBy: ["toolbox 1/1 Running"] } }
+  - { id: warn, picture: [pod/toolbox, deployment/web, security] }
+  - { id: warned }
+  - { id: rehearse }
+  - { id: preview, ask: { options: [stopped, stay, label], answer: stay, observeAt: enforce, shownBy: ["toolbox 1/1 Running"] } }
   - { id: enforce }
+  - { id: refused }
   - { id: bare, ask: { options: [error, pending, none], answer: none, observeAt: restart, shownBy: ["1 0 0"] } }
   - { id: restart }
   - { id: event }
@@ -47,7 +48,7 @@ steps:
       - ["echo '        securityContext: { runAsNonRoot: true }' >> web.yaml", "kubectl apply -f web.yaml"]
       - ["kubectl label ns default pod-security.kubernetes.io/enforce- pod-security.kubernetes.io/warn-"]
   - { id: fix, goals: [runs, all] }
-  - { id: debrief }
+  - { id: debrief, picture: [deployment/web, security] }
 goals:
   passes:
     manifest: { path: /root/web.yaml, target: deployment/web, has: { spec: { template: { spec: { containers: [{ securityContext: { allowPrivilegeEscalation: false } }] } } } }, applied: true }
@@ -69,7 +70,7 @@ goals:
       - succeeds: |-
           kubectl label ns default pod-security.kubernetes.io/enforce- &&
           ! kubectl label ns default pod-security.kubernetes.io/enforce=restricted 2>&1 | grep -q violate ||
-          found 'A pod from before the label is still there.' 'Aún queda un pod de antes del label.'
+          found 'A pod from before the label is still there.' 'Aún queda un pod de antes de la etiqueta.'
     stableFor: 1s
 shortCuts: { recreate: remark, noPolicies: refuse }
 hints:

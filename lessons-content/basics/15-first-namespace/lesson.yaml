@@ -12,7 +12,7 @@ teaches:
   terms: [namespace]
 needs:
   commands: [kubectl get, kubectl create, kubectl apply, kubectl exec, kubectl delete, nano, kubectl -l]
-  terms: [Deployment, Service, pod, CoreDNS, control plane, kubectl]
+  terms: [Deployment, Service, pod, CoreDNS, control plane, kubectl, manifest]
 world:
   cluster: |
     workers: 1
@@ -24,22 +24,14 @@ world:
 picture: [deployment/web, deployment/kube-system/coredns]
 steps:
   - { id: see }
-  - id: other
-    controls:
-      - { at: namespace/default, en: List default, es: Ver default, run: kubectl get deployments -n default }
-      - { at: namespace/kube-system, en: List kube-system, es: Ver kube-system, run: kubectl get deployments -n kube-system }
+  - { id: other }
   - id: copy
     picture: [service/web, service/staging/web]
-    controls: []
     goals: [copied]
     solution: ["kubectl create namespace staging", "kubectl apply -f web.yaml -n staging"]
     decoys: [["kubectl create namespace staging", "kubectl apply -f web.yaml"]]
-  - id: names
-    picture: [pod/client, service/web, service/staging/web]
-    controls:
-      - { at: service/web, en: curl web, es: curl web, run: kubectl exec client -- curl -sS web }
-      - { at: service/staging/web, en: curl web.staging, es: curl web.staging, run: kubectl exec client -- curl -sS web.staging }
-  - { id: sam, picture: [pod/client, service/staging/menu], controls: [] }
+  - { id: names, picture: [pod/client, service/web, service/staging/web] }
+  - { id: sam, picture: [pod/client, service/staging/menu] }
   - id: fix
     symptomOnly: true
     goals: [menu]
@@ -66,7 +58,7 @@ hints:
   - { say: field, goals: [menu] }
   - { say: edit, goals: [menu] }
 solutions:
-  - ["kubectl delete deployment menu -n sam", "kubectl delete service menu -n sam", "sed -i 's/namespace: sam/namespace: staging/' menu.yaml", "kubectl apply -f menu.yaml"]
+  - ["kubectl delete deployment,service menu -n sam", "sed -i 's/namespace: sam/namespace: staging/' menu.yaml", "kubectl apply -f menu.yaml"]
 weak:
   - say: leftover
     when: [{ exists: deployment/sam/menu }]

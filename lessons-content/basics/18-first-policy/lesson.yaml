@@ -22,17 +22,12 @@ world:
       cafe/orders:1.0: { listens: [8080], logs: [listening on port 8080], http: { /: "table 4: 2 teas\n" } }
   manifests: [cafe.yaml, safe-policy.yaml]
   files: [new-till.sh, till.yaml]
-picture: [pod/guest, service/orders]
-controls:
-  - { at: pod/guest, en: Call orders, es: Llamar a orders, run: kubectl exec guest -- curl -sS -m 2 orders }
+picture: [pod/guest, service/orders, labels]
 steps:
   - { id: open }
   - id: see
     picture: [pod/office, service/safe, pod/guest, networkpolicy/safe, service/safe]
-    controls:
-      - { at: pod/office, en: Call as office, es: Llamar como office, run: kubectl exec office -- curl -sS -m 2 safe }
-      - { at: pod/guest, en: Call as guest, es: Llamar como guest, run: kubectl exec guest -- curl -sS -m 2 safe }
-  - { id: read, picture: [networkpolicy/safe, deployment/safe], controls: [] }
+  - { id: read }
   - id: write
     picture: [pod/till, service/orders, pod/guest, networkpolicy/orders, service/orders]
     goals: [shut, served]
@@ -41,11 +36,11 @@ steps:
       - ["sed 's/safe/orders/' safe-policy.yaml | kubectl apply -f -"]
       - ["kubectl delete pod guest"]
       - ["sed 's/name: safe/name: orders/; s/office/till/; /app: safe/d' safe-policy.yaml | kubectl apply -f -"]
-  - { id: sam, picture: [pod/till, networkpolicy/orders, service/orders] }
+  - { id: sam }
   - id: fix
     symptomOnly: true
     goals: [again, still]
-    marks: { at: pod/till, en: policy admits only app=till, es: la política exige app=till }
+    marks: { at: pod/till, en: the policy admits only app=till, es: la política solo admite app=till }
   - { id: debrief }
 goals:
   shut:

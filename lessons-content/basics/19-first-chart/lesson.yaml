@@ -21,14 +21,9 @@ world:
 picture: [release/menu]
 steps:
   - { id: chart }
-  - id: release
-    picture: [pod/client, service/menu, release/menu]
-    controls:
-      - { at: release/menu, en: Upgrade, es: Actualizar, run: helm upgrade menu ./site --set text=cocoa }
-      - { at: release/menu, en: Roll back, es: Revertir, run: helm rollback menu 1 }
+  - { id: release, picture: [pod/client, service/menu, release/menu] }
   - id: install
     picture: [release/menu, release/web]
-    controls: []
     goals: [installed]
     solution: ["helm install web ./site --set text=Welcome"]
     decoys: [["helm install web ./site"], ["helm template web ./site --set text=Welcome | kubectl apply -f -"]]
