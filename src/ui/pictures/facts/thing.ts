@@ -65,7 +65,7 @@ export interface Tally {
  *  | `address` | | `10.244.1.2`, `10.96.0.7:80` | |
  *  | `container` | `nginx` | its image | `2 restarts`, `init` |
  *  | `field` | `image` | `redis:8`, as in the manifest | `cluster: redis:7` |
- *  | `file` | its path | the beginning of its text | `gone` |
+ *  | `file` | its path | the beginning of its text | `lost` |
  *  | `label`, `selector` | `app` | `web` | |
  *  | `load` | of an autoscaler `cpu`, `target`; of a pod empty | `180%`, `50%`; `360m` | `1 to 6 pods` |
  *  | `mount` | `/data` | the claim or the setting | |

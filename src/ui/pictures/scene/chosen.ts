@@ -126,6 +126,7 @@ export function chosenDetailsOf(subject: View): Pick<Arranged, 'askedDetails' | 
   const hasService = chosen.some(isService);
   // A lesson that teaches shows no detail that its text has not introduced.
   const isTeaching = focus?.lesson.mode === 'learn';
+  const isAboutContents = askedDetails.some((kind) => kind === 'file' || kind === 'value');
   const further: (DetailKind | false)[] = [
     'remark',
     'load',
@@ -135,7 +136,7 @@ export function chosenDetailsOf(subject: View): Pick<Arranged, 'askedDetails' | 
     'field',
     'mount',
     'file',
-    !(isTeaching && isAboutPicking(askedDetails)) && 'container',
+    !(isTeaching && (isAboutPicking(askedDetails) || isAboutContents)) && 'container',
     hostsOf(world, 'worker').length > 1 && 'node',
     (hasService || !isTeaching) && 'label',
     (hasService || !isTeaching) && 'address',

@@ -83,6 +83,8 @@ export interface Tier {
   readonly chains: readonly (readonly Thing[])[];
   /** Each chain is one claim of a StatefulSet, with the files of its volume. They are in the order of their pods. */
   readonly hasOwnClaims?: boolean | undefined;
+  /** Its sources are the bases of Kustomize, and each chain is an overlay with the namespace to which it leads. It has no pods. */
+  readonly isOfFolders?: boolean | undefined;
 }
 
 /** A box is a machine. From top to bottom: the visitors with what they call, the nodes, and the control plane. */

@@ -170,14 +170,14 @@ test('the files on a volume outlive a pod, and its own files go with it', async 
   await run(`kubectl exec app -- sh -c 'echo 2 teas | tee /data/a /tmp/a /tmp/b'`);
   const [, volume = '', ...more] = chainOf(world, claim);
   expect([line(claim), more]).toEqual(['orders: Bound', []]);
-  expect(line(volume)).toMatch(/^pvc-…-\w{5}: 1Gi; a=2 teas$/);
+  expect(line(volume)).toMatch(/^…\w{5}: 1Gi; a=2 teas$/);
   expect(links([claim, volume])).toEqual(['app good orders', `orders good ${volume.split('/')[2]}`]);
   expect([inPod('app', 'mount'), inPod('app', 'file')]).toEqual([['/data=orders'], ['/tmp/a=2 teas', '/tmp/b=2 teas']]);
   await type('kubectl exec app -- rm /tmp/b');
   expect(inPod('app', 'file')).toEqual(['/tmp/a=2 teas']);
   await type('kubectl delete pod app');
   world.advance(3 * SECOND);
-  expect(inPod('app', 'file')).toEqual(['/tmp/a (gone)']);
+  expect(inPod('app', 'file')).toEqual(['/tmp/a (lost)']);
   expect(line(volume)).toMatch(/a=2 teas$/);
   expect(links([claim])).toEqual([]);
   // Where files are the subject, the pod stays long enough to be read.

@@ -219,10 +219,50 @@ function volume(): ByOwnerScene {
   });
 }
 
+/** The files of the pods leave no room for a volume beside its claim. */
+function lostFile(): ByOwnerScene {
+  const claim = thing('claim', 'PersistentVolumeClaim', 'orders', [], good('Bound'));
+  const disk = thing('volume', 'PersistentVolume', '…c77e4', [detail('file', 'order', '2 teas')], good('1Gi'));
+  const fresh = pod('hxbgp', 'ready', [detail('file', '/tmp/note', 'tea'), detail('mount', '/data', 'orders')]);
+  const gone = pod('f4r2z', 'gone', [detail('file', '/tmp/copy', '', { health: 'off', word: 'lost' })]);
+  const orders = owner('Deployment', 'orders', [gone, fresh], { wanted: 1, word: '1/1' });
+  return byOwner([group([tier({ owners: [orders], chains: [[claim, disk]] })])], {
+    askedDetails: ['file', 'mount'],
+    links: [link('use', fresh, claim), link('use', claim, disk)],
+  });
+}
+
+/** The overlay `prod` has a new image that is not applied yet. */
+function overlays(): ByOwnerScene {
+  const image = (tag: string) => detail('field', 'image', `menu:${tag}`);
+  const folder = (kind: string, name: string, replicas: string, tag: string, state: State) => {
+    const key = `file/${name}/kustomization.yaml`;
+    return thing('file', kind, name, [detail('field', 'replicas', replicas), image(tag)], { key, id: key, ...state });
+  };
+  const base = folder('', 'base', '1', '1.0', good(''));
+  const staging = folder('overlay', 'staging', '3', '2.0', good('applied'));
+  const prod = folder('overlay', 'prod', '2', '2.0', warning('not applied'));
+  const trials = thing('namespace', 'Namespace', 'staging', [image('2.0')], good('3 pods ready'));
+  const customers = thing('namespace', 'Namespace', 'prod', [image('1.0')], good('2 pods ready'));
+  const chains = [
+    [staging, trials],
+    [prod, customers],
+  ];
+  return byOwner([group([tier({ sources: [base], chains, isOfFolders: true })])], {
+    askedDetails: ['field'],
+    links: [
+      link('use', base, staging),
+      link('use', base, prod),
+      link('use', staging, trials),
+      link('use', prod, customers, working('')),
+    ],
+  });
+}
+
 /** A StatefulSet that has been scaled down. */
 function ownClaims(): ByOwnerScene {
   const sales = [detail('file', 'sales', '2 teas')];
-  const claims = ['Bound', 'Bound', 'kept'].map((word, ordinal) =>
+  const claims = ['', '', 'kept'].map((word, ordinal) =>
     thing('claim', 'PersistentVolumeClaim', `data-db-${ordinal}`, ordinal === 2 ? sales : [], good(word)),
   );
   const own = ['db-0', 'db-1'].map((name) =>
@@ -364,6 +404,8 @@ export const samples = {
   configMap: configMap(),
   volume: volume(),
   ownClaims: ownClaims(),
+  lostFile: lostFile(),
+  overlays: overlays(),
   policy: policy(),
   gate: gate(),
   namespaces: namespaces(),

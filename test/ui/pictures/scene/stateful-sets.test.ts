@@ -16,7 +16,9 @@ async function open() {
     return (isOfCluster(scene) ? thingsOf(scene) : [])
       .filter((thing) => thing.shape === shape)
       .map(({ details, name, word }) =>
-        [name, word, ...details.flatMap((each) => (each.kind === kind ? [each.name, each.value] : []))].join(' '),
+        [name, word, ...details.flatMap((each) => (each.kind === kind ? [each.name, each.value] : []))]
+          .join(' ')
+          .replace(/ (?= |$)/g, ''),
       );
   };
   return { ...cluster, rows };
@@ -32,9 +34,9 @@ test('each pod has a name in DNS and a claim with its files, which outlives the 
   const { line, rows, run, type } = await open();
   await run(createSet('nginx:1.27'), 'kubectl rollout status statefulset/db');
   await run(`kubectl exec db-2 -- sh -c 'echo tea > /data/a'`);
-  expect(await rows('claim', 'file')).toEqual(['data-db-0 Bound', 'data-db-1 Bound', 'data-db-2 Bound a tea']);
+  expect(await rows('claim', 'file')).toEqual(['data-db-0', 'data-db-1', 'data-db-2 a tea']);
   await run('kubectl scale statefulset db --replicas=2');
-  expect(await rows('claim', 'file')).toEqual(['data-db-0 Bound', 'data-db-1 Bound', 'data-db-2 kept a tea']);
+  expect(await rows('claim', 'file')).toEqual(['data-db-0', 'data-db-1', 'data-db-2 kept a tea']);
   await run('kubectl create service clusterip dbs --clusterip=None', 'kubectl set selector service dbs app=db');
   expect(await rows('name', 'rule', ['dns', 'service/dbs'])).toEqual([
     expect.stringMatching(/^DNS running db-0\.dbs [\d.]+ db-1\.dbs [\d.]+$/),

@@ -29,7 +29,10 @@ function sideOf(thing: Thing, pen: Pen): Block {
   const form = { ...formOf(thing, pen), widest: widestDetail };
   const details = detailRows(thing, pen, widestDetail);
   const isStack = pen.form.sides === 'stacks';
-  if (!isRound(thing) && details.length > 0) return cardOf(thing, pen, { ...form, isBrief: isStack && form.isBrief });
+  // A file or a setting keeps its card while it does not exist, so that the picture holds still when it comes or goes.
+  const isPlace = thing.isMissing === true && (thing.shape === 'file' || thing.shape === 'setting');
+  if (isPlace || (!isRound(thing) && details.length > 0))
+    return cardOf(thing, pen, { ...form, isBrief: isStack && form.isBrief });
   // What a user asks for is too long for its pill.
   const request = thing.shape === 'user' && thing.word !== '' ? [requestOf(thing)] : [];
   const shown: Thing = request.length > 0 ? { ...thing, ...unrevealed } : thing;
@@ -58,9 +61,38 @@ export function sourcesOf(tier: Tier, pen: Pen): Block {
 }
 
 export function chainsOf(tier: Tier, pen: Pen): Block {
-  return tier.hasOwnClaims
-    ? claimsInRows(tier.chains.flat(), pen)
-    : stacked(tier.chains.map((chain) => chainOf(chain, pen)));
+  const { chains, hasOwnClaims } = tier;
+  if (hasOwnClaims) return claimsInRows(chains.flat(), pen);
+  const [claim, disk, third] = chains.flat();
+  const isNarrow = pen.form.sides === 'stacks' && !pen.form.isBrief;
+  if (isNarrow && chains.length === 1 && claim?.shape === 'claim' && disk && !third)
+    return claimAboveDisk(claim, disk, pen);
+  return stacked(chains.map((chain) => chainOf(chain, pen)));
+}
+
+/** The only claim of a tier stands above its volume or its StorageClass. The pods then have the width for their files. */
+function claimAboveDisk(claim: Thing, disk: Thing, pen: Pen): Block {
+  const pill = pillOf(claim, pen);
+  const isCard = disk.shape === 'volume';
+  const below = isCard ? cardOf(disk, pen, { widest: widestDetail }) : keyed(disk.key, lines([pillOf(disk, pen)]));
+  const indent = sideGap - Number(isCard);
+  const top = isCard ? 2 : 3;
+  return {
+    width: Math.max(widthOf(pill), indent + below.width),
+    height: top + below.height,
+    draw(sheet, { x, y }) {
+      sheet.phrase(x, y + 1, pill);
+      sheet.areas.set(claim.key, { x, y, width: widthOf(pill), height: 2 });
+      below.draw(sheet, { x: x + indent, y: y + top, width: below.width, height: below.height });
+      const links = linksBetween(pen.scene.links, [claim.key], [disk.key]);
+      const points = [
+        { x: x + 1, y: y + 2 },
+        { x: x + 1, y: y + 3 },
+        { x: x + 3, y: y + 3 },
+      ];
+      if (links.length > 0) pen.wires.push({ links, head: '▸', points });
+    },
+  };
 }
 
 /** `( PVC data-db-0 ) notes "tea"`, each level with the row of its pod. */
@@ -100,7 +132,7 @@ function chainOf(chain: readonly Thing[], pen: Pen): Block {
 type End = readonly [keys: readonly string[], area: Area, y: number];
 
 /** Adds the wires between two things that stand side by side, in the direction of their links. */
-function join(
+export function join(
   sheet: Sheet,
   pen: Pen,
   [leftKeys, left, leftY]: End,
@@ -158,6 +190,7 @@ export function wireSides(sheet: Sheet, tier: Tier, core: Area, pen: Pen): void 
 /** `web ◂─ │ ConfigMap today │  ─▸ ( PVC orders ) ─▸ │ PV disk │`. A thing has a detail of the subject where that costs no row. */
 export function sidesBelow(tier: Tier, pen: Pen, width: number): Block {
   const chains = [...tier.sources.map((source) => [source]), ...tier.chains];
+  const start = tier.isOfFolders ? tier.sources.map(({ key }) => key) : keysOfCore(tier);
   const [user] = [...tier.owners, ...tier.pods.listed];
   const brush = { ...pen, level: { ...pen.level, details: pen.scene.askedDetails, mostOfKind: 1 } };
   const rowsWith = (detailed: readonly Thing[]) => {
@@ -166,7 +199,7 @@ export function sidesBelow(tier: Tier, pen: Pen, width: number): Block {
         pillOf(thing, pen, { isBrief: true, hasKind: true }),
         ...(detailed.includes(thing) ? detailRows(thing, brush, widestDetail).slice(0, 1) : []),
       ]);
-    const phrases = chains.flatMap((chain) => chainPhrases(chain, keysOfCore(tier), pen, draw));
+    const phrases = chains.flatMap((chain) => chainPhrases(chain, start, pen, draw));
     return flowed([user && chains.length > 0 ? [span(user.name, 'dim')] : [], ...phrases], width);
   };
   const height = rowsWith([]).length;

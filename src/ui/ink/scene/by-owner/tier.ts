@@ -7,6 +7,7 @@ import { separated, twoSpaces, widthOf } from '../parts/phrase.ts';
 import type { Area } from '../parts/sheet.ts';
 import { coreOf, isCalled } from './core.ts';
 import { dropsOf, stemOffset, wireServices } from './drops.ts';
+import { foldersBlock } from './folders.ts';
 import { keysOfCore } from './members.ts';
 import type { Pen } from './pen.ts';
 import { chainsOf, sideGap, sourcesOf, wireSides } from './sides.ts';
@@ -30,9 +31,10 @@ export function headHeightOf(tier: Tier, pen: Pen): number {
 export function tierStation(tier: Tier, pen: Pen, { headHeight, indent }: TierPlace): Station {
   const isBelow = pen.form.sides === 'below';
   const head = servicesOf(tier, pen);
+  const [sources, chains] = sidesOf(tier, pen);
   // Without a row for its wires, a box reaches below its Service.
-  const core = coreOf(tier, pen, indent > 0 && !pen.form.hasBus ? indent + 2 * stemOffset : 0);
-  const [sources, chains] = isBelow ? [noBlock, noBlock] : [sourcesOf(tier, pen), chainsOf(tier, pen)];
+  const reach = indent > 0 && !pen.form.hasBus ? indent + 2 * stemOffset : 0;
+  const core = coreBeside(tier, pen, reach, chains.height);
   const left = sources.width + (sources.height > 0 && core.height + chains.height > 0 ? sideGap : 0);
   const right = chains.width + (chains.height > 0 && core.height > 0 ? sideGap : 0);
   const headLeft = head.height > 0 ? Math.max(indent, left) : indent;
@@ -50,7 +52,7 @@ export function tierStation(tier: Tier, pen: Pen, { headHeight, indent }: TierPl
       sources.draw(sheet, { ...middle, x: middle.x - left, width: sources.width });
       core.draw(sheet, middle);
       chains.draw(sheet, { ...middle, x: middle.x + middle.width + right - chains.width, width: chains.width });
-      if (!isBelow) wireSides(sheet, tier, middle, pen);
+      if (!isBelow && !tier.isOfFolders) wireSides(sheet, tier, middle, pen);
       wireServices(sheet, tier, middle, pen);
     },
   };
@@ -72,6 +74,19 @@ export function tierStation(tier: Tier, pen: Pen, { headHeight, indent }: TierPl
       return dropsOf(sheet, tier, middle, links, { x: Math.max(middle.x + 2, area.x + indent), y: area.y }, pen);
     },
   };
+}
+
+function sidesOf(tier: Tier, pen: Pen): readonly [sources: Block, chains: Block] {
+  if (pen.form.sides === 'below') return [noBlock, noBlock];
+  return tier.isOfFolders ? [noBlock, foldersBlock(tier, pen)] : [sourcesOf(tier, pen), chainsOf(tier, pen)];
+}
+
+/** Beside a higher chain, a spare seat costs no row. A deleted pod then has a place for the files that it has lost. */
+function coreBeside(tier: Tier, pen: Pen, reach: number, height: number): Block {
+  const core = coreOf(tier, pen, reach);
+  if (core.height >= height || pen.form.hasSpareSeat) return core;
+  const roomy = coreOf(tier, { ...pen, form: { ...pen.form, hasSpareSeat: true } }, reach);
+  return roomy.height <= height && roomy.width <= core.width ? roomy : core;
 }
 
 /** `( Service menu ) picks app=menu`, one below the other. The pills are equally wide, and leave room for their common wire if there are several. */

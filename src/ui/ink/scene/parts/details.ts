@@ -47,7 +47,7 @@ export function detailOf(detail: Detail, brush: Brush, widest = widestDetail): P
   const signStyle = isPicked(detail, brush.scene) ? 'accent' : health && stateStyles[health];
   const sign = [span(textOfDetail(detail, brush.scene).sign, signStyle)];
   const forms = formsOf(detail, brush, widest);
-  const remark = detail.kind === 'field' && word !== '' ? `(${word})` : word;
+  const remark = detail.kind === 'field' && word !== '' && !detail.isUnknown ? `(${word})` : word;
   const worded = forms.map((form) => separated([sign, form, [span(remark, style)]]));
   const bare = forms.map((form) => separated([sign, form]));
   // The word of a trouble matters more than the rest of the row, and a container's restarts more than its image.

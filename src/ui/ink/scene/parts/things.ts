@@ -62,9 +62,14 @@ export function pillOf(thing: Thing, brush: Brush, form: ThingForm = {}): Phrase
   return separated([[span(left, style)], headingOf(thing, brush, form), [span(right, style)]]);
 }
 
+export interface CardForm extends ThingForm {
+  /** In the place of a row for each detail. */
+  readonly rows?: readonly Phrase[] | undefined;
+}
+
 /** A frame with the thing's name above, its details inside, and its state below. */
-export function cardOf(thing: Thing, brush: Brush, form: ThingForm = {}): Block {
-  const details = detailRows(thing, brush, form.widest);
+export function cardOf(thing: Thing, brush: Brush, form: CardForm = {}): Block {
+  const details = form.rows ?? detailRows(thing, brush, form.widest);
   const hasLoad = showsWholeLoad(thing, brush.level, brush.scene);
   const rows = hasLoad ? details.slice(0, -1) : details;
   const status = statusOf(thing, form);

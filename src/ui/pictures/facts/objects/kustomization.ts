@@ -1,6 +1,7 @@
 /** A folder with a kustomization: what a base holds, what an overlay changes in it, and whether the cluster has the result. */
 import type { Described } from '../../../../lessons/goals/manifest-file.ts';
 import { differencesOf } from '../../../../lessons/run/moments/differences.ts';
+import { fileOn } from '../../../../sim/cluster/observe/machines.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { baseName } from '../../../../sim/lib/paths.ts';
 import { targetsOfEntries } from '../../subject/entries.ts';
@@ -49,6 +50,16 @@ export function kustomizationThingOf(subject: Subject, target: string): Thing {
 export function isBaseOf(world: World, base: string, overlay: string): boolean {
   const [own, other] = [base, overlay].map((each) => (isKustomization(each) ? folderOf(world, each) : undefined));
   return own !== undefined && other !== undefined && builtFolderAt(world, other).bases?.includes(own) === true;
+}
+
+/**
+ * It reads the file and not the build, so that an overlay keeps its namespace while it has a mistake.
+ * @returns the target of the namespace that a kustomization sets
+ */
+export function namespaceOfOverlay(world: World, target: string): string | undefined {
+  const text = fileOn(world.kernel.state, 'laptop', pathOfFile(world, target) ?? '') ?? '';
+  const name = /(?:^|^\{[^{}\n]*?)namespace: *["']?([a-z\d-]{1,63})/m.exec(text)?.[1];
+  return name && `namespace/default/${name}`;
 }
 
 /** The values that overlays usually change, or else the objects' kinds and names. */

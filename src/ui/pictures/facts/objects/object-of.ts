@@ -78,9 +78,9 @@ export function objectThingOf(subject: Subject, target: string): Thing {
   return { ...names, ...status, ...contentOf(subject, object, shape, status) };
 }
 
-/** A volume that a driver has made is named after the UID of its claim. A user's name may hold any character. */
+/** A volume that a driver has made is named after the UID of its claim, and is shortened as a pod is. A user's name may hold any character. */
 function excerptOfName(name: string): string {
-  return /^[\w.:@-]*$/.test(name) ? name.replace(/^pvc-[\da-f-]{31}([\da-f]{5})$/, 'pvc-…-$1') : excerptOf(name);
+  return /^[\w.:@-]*$/.test(name) ? name.replace(/^pvc-[\da-f-]{31}([\da-f]{5})$/, '…$1') : excerptOf(name);
 }
 
 function contentOf(subject: Subject, object: KubeObject, shape: Shape, status: State): Partial<Thing> {

@@ -6,7 +6,7 @@ import { targetOf, textAt, textsAt } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { broken, good, type Link, type State, type Thing, working } from '../thing.ts';
 import { bindingNamed, endsOfBinding, linksOfQuestions } from './access.ts';
-import { isBaseOf, isKustomization } from './kustomization.ts';
+import { isBaseOf, isKustomization, namespaceOfOverlay } from './kustomization.ts';
 import { comparedObjectsOf } from './manifest.ts';
 import { referencesOf, usersOf } from './references.ts';
 import { stateOfCopies, valuesHeldByPod } from './settings.ts';
@@ -47,8 +47,7 @@ function linksOf(subject: Subject, thing: Thing, drawn: Drawn): Link[] {
       return [...bound.map((user) => link(user, key)), link(key, role, stateOfReference(drawn.get(role)))];
     }
     case 'file':
-      if (isKustomization(key))
-        return [...drawn.keys()].flatMap((to) => (isBaseOf(world, key, to) ? link(key, to) : []));
+      if (isKustomization(key)) return linksOfFolder(subject, thing, drawn);
       return comparedObjectsOf(subject, key).flatMap((each) =>
         each.exists ? link(key, each.target, { ...each, word: '' }) : [],
       );
@@ -62,6 +61,14 @@ function linksOf(subject: Subject, thing: Thing, drawn: Drawn): Link[] {
     default:
       return [];
   }
+}
+
+/** To the overlays of a base, and from an overlay to its namespace. That link is whole only while the cluster has what the overlay builds. */
+function linksOfFolder({ world }: Subject, { health, key }: Thing, drawn: Drawn): Link[] {
+  const overlays = [...drawn.keys()].filter((to) => isBaseOf(world, key, to));
+  const namespace = namespaceOfOverlay(world, key);
+  const state = health === 'good' ? good('') : working('');
+  return [...overlays.map((to) => link(key, to)), ...(namespace ? [link(key, namespace, state)] : [])];
 }
 
 function isWaiting({ world }: Subject, pod: Pod): boolean {

@@ -1,7 +1,6 @@
 /** Arranges the chosen things by their owners. `wanted.ts`, `tiers.ts` and `groups.ts` make a plan of targets, which is then filled with things. */
 
 import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
-import { isKustomization } from '../../facts/objects/kustomization.ts';
 import { objectThingOf } from '../../facts/objects/object-of.ts';
 import { linksOfUse } from '../../facts/objects/use-links.ts';
 import { isTrouble, noPods, type Thing } from '../../facts/thing.ts';
@@ -16,6 +15,7 @@ import { chosenDetailsOf } from '../chosen.ts';
 import { type ByOwnerScene, type Group, noAttention, thingsOfGroup } from '../cluster-scene.ts';
 import { senderKey, sentFromVisitors } from '../drawn-twice.ts';
 import { withoutSecrets } from '../secrecy/without-secrets.ts';
+import { foldersOf } from './folders.ts';
 import { withGates } from './gates.ts';
 import { groupsOf } from './groups.ts';
 import { notesOf } from './notes.ts';
@@ -46,7 +46,8 @@ function arranged(subject: View): ByOwnerScene {
   const callers = everyCaller.filter((caller) => isShown(subject, wanted, caller)).slice(0, mostVisitors);
   const access = facts.accessOf(subject);
   const ownKeys = [...callers.map(({ visitor }) => visitor), ...access.flat()].map(({ key }) => key);
-  const hasOwnPlace = (target: string) => ownKeys.includes(target) || isKustomization(target);
+  const folders = foldersOf(subject, wanted.named);
+  const hasOwnPlace = (target: string) => ownKeys.includes(target) || folders.holds(target);
   const rest = { ...wanted, targets: wanted.targets.filter((target) => !hasOwnPlace(target)) };
   const tiers = tiersOf(subject, rest, ownKeys);
   const boxes = tiers.flatMap((tier) => tier.boxes);
@@ -77,7 +78,7 @@ function arranged(subject: View): ByOwnerScene {
       tiers: plan.tiers.map((tier) => tierOf(subject, tier, callers, traffic.gone, wanted.isWhole)),
     }),
   );
-  const groups = [...foldersOf(subject, wanted), ...withAccess(withOwnWalls(filled), access, wanted, subject)];
+  const groups = [...folders.groups, ...withAccess(withOwnWalls(filled), access, wanted, subject)];
   const things = groups.flatMap(thingsOfGroup);
   const keys = new Set(things.map(({ key }) => key));
   const sent = sentFromVisitors(traffic, twice);
@@ -97,13 +98,6 @@ function arranged(subject: View): ByOwnerScene {
     attention: noAttention,
     ...chosenDetailsOf(subject),
   };
-}
-
-/** Kustomizations are on the laptop, so they stand in a row of their own, before all namespaces. */
-function foldersOf(subject: Subject, { named }: Wanted): Group[] {
-  const chain = named.filter(isKustomization).map((target) => objectThingOf(subject, target));
-  const tier = { services: [], sources: [], owners: [], pods: noPods, chains: [chain] };
-  return chain.length === 0 ? [] : [{ visitors: [], entrance: [], tiers: [tier] }];
 }
 
 /** A caller is drawn if the entries name it, or if it calls something that is drawn. */

@@ -97,7 +97,9 @@ function symptomOfRestarts(subject: Subject, key: string): Note | undefined {
   const { focus, language, world } = subject;
   const goals = Object.keys(focus?.lesson.goals ?? {});
   const isOpen = focus?.lesson.mode !== 'learn' && goals.some((id) => focus?.goals[id]?.since === undefined);
-  const hasRestarted = (pod: ApiPod) => (isOpen ? podView(pod).restarts > 0 : hasJustRestarted(subject, pod));
+  // Each change of a pod's image raises its generation, and restarts its container on purpose.
+  const isUnasked = (pod: ApiPod) => podView(pod).restarts >= (pod.metadata.generation ?? 1);
+  const hasRestarted = (pod: ApiPod) => isOpen || (isUnasked(pod) && hasJustRestarted(subject, pod));
   const pod = podsOfEntry(world, key)
     .slice(0, mostChecked)
     .find((each) => !each.metadata.deletionTimestamp && podView(each).restarts > 0 && hasRestarted(each));

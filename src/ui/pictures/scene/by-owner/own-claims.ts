@@ -27,5 +27,7 @@ export function withOwnClaims(subject: View, tier: Tier): Tier {
 function withVolume({ language, world }: View, claim: Thing, next: Thing | undefined): Thing {
   const isKept = !isTrouble(claim) && usersOf(world, claim.key).length === 0;
   const details = next?.shape === 'volume' ? next.details : [];
-  return { ...claim, details, word: isKept ? objectWordsIn[language].kept : claim.word };
+  // Its wire shows that a claim is in use, so `Bound` would only take the room of its files.
+  const word = isKept ? objectWordsIn[language].kept : claim.health === 'good' ? '' : claim.word;
+  return { ...claim, details, word };
 }

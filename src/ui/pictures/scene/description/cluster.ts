@@ -1,4 +1,5 @@
 /** Says either arrangement in the order of reading: the visitors, the things, the links between them, and what the last command has lit. */
+import { isKustomization } from '../../facts/objects/kustomization.ts';
 import {
   type Component,
   isFault,
@@ -221,6 +222,7 @@ function linkSentences(speaker: Speaker, links: readonly Link[], things: Readonl
   const stateOf = ({ health, kind, word }: Link) => `${kind} ${health === 'broken'} ${health === 'unknown'} ${word}`;
   const fans = groupedBy(ended, ({ from, link }) => `${from.key} ${stateOf(link)}`).map((alike) => ({
     ...alike[0],
+    verb: verbOfUse(speaker, alike[0].from, alike[0].to),
     to: titlesOf(
       speaker,
       alike.map(({ to }) => to).sort((a, b) => (a.key < b.key ? -1 : 1)),
@@ -230,7 +232,7 @@ function linkSentences(speaker: Speaker, links: readonly Link[], things: Readonl
     fans,
     ({ from, link, to }) => `${from.shape === 'pod' ? '' : from.key} ${stateOf(link)} ${to}`,
   ).flatMap((alike) => {
-    const [{ from, link, to }] = alike;
+    const [{ link, to, verb }] = alike;
     const titles = alike.map((each) => titleOf(each.from));
     if (link.kind === 'network')
       return marked(speaker, link, `${words.between(listOf(speaker, titles), to)}: ${link.word}`);
@@ -238,7 +240,7 @@ function linkSentences(speaker: Speaker, links: readonly Link[], things: Readonl
     const sentenceFrom = (title: string) => {
       if (link.health === 'unknown') return unknownWordsIn[speaker.language].link(title, to);
       if (link.kind === 'traffic') return (isBroken ? words.doesNotReach : words.leadsTo)(title, to);
-      return isBroken ? words.lacks(title, to) : `${title} ${words.uses[from.shape] ?? words.refersTo} ${to}`;
+      return isBroken ? words.lacks(title, to) : `${title} ${verb} ${to}`;
     };
     const title =
       titles.length > 1
@@ -263,6 +265,12 @@ function stopSentences(speaker: Speaker, link: Link, things: ReadonlyMap<string,
   if (!wall || senders.length === 0) return [];
   const names = senders.map(({ name }) => name);
   return [marked(speaker, link, speaker.words.stops(titleOf(wall), listOf(speaker, names)))];
+}
+
+function verbOfUse({ words }: Speaker, from: Thing, to: Thing): string {
+  if (from.shape === 'file' && to.shape === 'file') return words.isBaseOf;
+  if (isKustomization(from.key)) return words.deploysTo;
+  return words.uses[from.shape] ?? words.refersTo;
 }
 
 /** A command's own output has named what it has read, so that is said only if it is a choice among the things. */

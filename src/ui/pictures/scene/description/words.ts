@@ -52,6 +52,8 @@ const en = {
   doesNotReach: (from: string, to: string) => `requests from ${from} do not reach ${to}`,
   between: (one: string, other: string) => `between ${one} and ${other}`,
   refersTo: 'refers to',
+  isBaseOf: 'is the base of',
+  deploysTo: 'deploys to',
   eachOf: (things: string) => `each of the ${things}`,
   uses,
   lacks: (from: string, to: string) => `the link from ${from} to ${to} is broken`,
@@ -104,6 +106,8 @@ const es: DescriptionWords = {
   doesNotReach: (from, to) => `las peticiones de ${from} no llegan a ${to}`,
   between: (one, other) => `entre ${one} y ${other}`,
   refersTo: 'hace referencia a',
+  isBaseOf: 'es la base de',
+  deploysTo: 'se despliega en',
   eachOf: (things) => `cada uno de los ${things}`,
   uses: {
     binding: 'concede',

@@ -18,6 +18,7 @@ type Askable = keyof (typeof unknownWordsIn)['en']['kinds'];
 
 /** A thing of this shape has a `?` for each of these kinds, whether it has such details or not, so that the `?` tells nothing. */
 const askable: Readonly<Partial<Record<Shape, readonly Askable[]>>> = {
+  file: ['field'],
   node: ['taint'],
   pod: ['label', 'address', 'probe', 'resource', 'value', 'mount'],
   policy: ['rule'],

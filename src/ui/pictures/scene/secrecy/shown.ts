@@ -17,6 +17,7 @@ interface Shown {
 }
 
 export function shownDetailsOf(subject: Subject, { details, key, shape }: Thing): Shown {
+  if (shape === 'file') return shownOfFile(subject, details);
   // A thing that is drawn twice has a suffix.
   const readings = readingsOf(subject, key.replace(/@[^/]*$/, ''));
   const pages = looksSinceChange(subject, key).filter(({ servers }) => servers.has(key));
@@ -27,6 +28,14 @@ export function shownDetailsOf(subject: Subject, { details, key, shape }: Thing)
     readings.some(({ look, mark }) => (!mark.isRow || inTables.includes(detail.kind)) && isPrinted(detail, look)) ||
     (detail.kind === 'value' && pages.some((look) => isPrinted(detail, look)));
   return { details: details.filter(isShown), wholeKinds };
+}
+
+/** No request to the cluster reads a file, so it counts as read once a command has printed all the fields that are drawn. */
+function shownOfFile({ looks = [] }: Subject, details: readonly Detail[]): Shown {
+  const isShown =
+    details.length > 0 &&
+    looks.some((look) => details.every((each) => look.words.has(each.name) && isPrinted(each, look)));
+  return isShown ? { details, wholeKinds: ['field'] } : { details: [], wholeKinds: [] };
 }
 
 /** Whether a command has printed the Endpoints of a Service, or its EndpointSlices. `describe` does so too. */

@@ -4,6 +4,7 @@ import type { Bilingual } from '../../../../sim/lib/language.ts';
 const english = {
   kinds: {
     address: 'IP',
+    field: 'contents',
     label: 'labels',
     mount: 'mounts',
     probe: 'probes',
@@ -21,6 +22,7 @@ const english = {
 const spanish: typeof english = {
   kinds: {
     address: 'IP',
+    field: 'contenido',
     label: 'etiquetas',
     mount: 'montajes',
     probe: 'sondas',
