@@ -20,18 +20,17 @@ world:
     images:
       cafe/till:1.0: { listens: [80], readyAfter: 2s, stopsAfter: 3s, size: 5M, logs: [keeping sales in /data] }
   files: [till.yaml, tills.yaml]
-picture: [statefulset/till]
+picture: [statefulset/till, volumes]
 steps:
   - { id: open, creates: [statefulset/till] }
   - { id: order }
-  - { id: claims, picture: [statefulset/till, volumes] }
+  - { id: claims }
   - { id: sell, ask: { options: [same, empty, next], answer: same, observeAt: replace, shownBy: [2 teas] } }
   - { id: replace }
-  - { id: headless, picture: [dns, service/tills, statefulset/till, addresses], creates: [service/tills] }
-  - { id: call, controls: [pods/app=till] }
+  - { id: headless, picture: [service/tills, statefulset/till, addresses], creates: [service/tills] }
+  - { id: call, picture: [dns, service/tills, statefulset/till] }
   - id: evening
     picture: [statefulset/till, volumes]
-    controls: []
     ask: { options: [stay, go, used], answer: stay, observeAt: shrink, shownBy: [data-till-2] }
   - { id: shrink }
   - id: morning

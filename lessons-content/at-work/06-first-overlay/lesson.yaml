@@ -27,28 +27,21 @@ world:
 picture: [file/base/kustomization.yaml]
 steps:
   - { id: base }
-  - id: overlay
-    picture: [file/staging/kustomization.yaml, file/base/kustomization.yaml, namespace/staging, containers]
+  - { id: overlay, picture: [file/base/kustomization.yaml, file/staging/kustomization.yaml] }
   - { id: build }
-  - id: apply
-    creates: [deployment/staging/menu]
-    controls:
-      - { at: namespace/staging, en: Apply, es: Aplicar, run: kubectl apply -k staging }
+  - { id: apply, creates: [deployment/staging/menu] }
   - id: patch
-    controls: []
-    picture: [file/staging/kustomization.yaml, file/base/kustomization.yaml, file/prod/kustomization.yaml, namespace/staging, namespace/prod, containers]
+    picture: [file/base/kustomization.yaml, file/staging/kustomization.yaml, file/prod/kustomization.yaml]
   - id: open
     goals: [serving]
     solution: ["kubectl kustomize prod", "kubectl apply -k prod"]
     decoys: [["kubectl apply -f prod"], ["kubectl apply -k base -n prod"], ["kubectl kustomize prod"]]
   - id: predict
-    picture: [file/staging/kustomization.yaml, file/base/kustomization.yaml, file/prod/kustomization.yaml]
     ask: { options: [both, prod, neither], answer: prod, observeAt: change, shownBy: ["cafe/menu:1.1"] }
   - { id: change }
-  - id: diff
-    picture: [file/staging/kustomization.yaml, file/base/kustomization.yaml, file/prod/kustomization.yaml, namespace/staging, namespace/prod, containers]
+  - { id: diff }
   - { id: alone, goals: [released, doubled] }
-  - { id: helm, picture: [file/staging/kustomization.yaml, file/base/kustomization.yaml, file/prod/kustomization.yaml] }
+  - { id: helm }
   - { id: debrief }
 goals:
   serving:

@@ -19,13 +19,10 @@ world:
 picture: [file/cache.yaml, pod/cache, containers]
 steps:
   - { id: read }
-  - id: apply
-    controls: [{ at: file/cache.yaml, en: Apply, es: Aplicar, run: kubectl apply -f cache.yaml }]
-  - { id: differ, controls: [] }
-  - id: again
-    controls: [{ at: file/cache.yaml, en: Apply, es: Aplicar, run: kubectl apply -f cache.yaml }]
+  - { id: apply }
+  - { id: differ }
+  - { id: again }
   - id: write
-    controls: []
     picture: [file/web.yaml, pod/web, containers]
     goals: [written]
     solution:
@@ -45,6 +42,7 @@ steps:
       - ["echo 'image: nginx:1.27' > web.yaml", "kubectl run web --image=nginx:1.27"]
       - ["kubectl run web --image=nginx:1.27 --dry-run=client -o yaml > web.yaml"]
   - { id: fields }
+  - { id: draft }
   - { id: sam, picture: [file/menu.yaml, pod/menu, containers] }
   - id: fix
     symptomOnly: true

@@ -17,7 +17,7 @@ world:
   cluster: single
   manifests: [cafe.yaml, web.yaml]
   files: [tuesday.sh, wednesday.sh]
-picture: [pod/client, service/door, configmap/hours]
+picture: [configmap/hours, deployment/door]
 steps:
   - { id: see }
   - id: create
@@ -55,15 +55,14 @@ steps:
       - kubectl apply -f web.yaml
     decoys: [["kubectl set env deployment/web SPECIAL=cheesecake"]]
   - { id: page }
-  - { id: sam, picture: [pod/client, service/web, configmap/today] }
+  - { id: sam, picture: [configmap/today, deployment/web] }
   - id: fix
     symptomOnly: true
     goals: [fresh]
     marks: { at: deployment/web, en: pods keep the old ConfigMap value, es: los pods guardan el valor viejo }
-  - id: copies
-    picture: [configmap/today, deployment/web]
-    controls: [pods/app=web, { at: configmap/today, en: Serve flan, es: Servir flan, run: sh wednesday.sh }]
-  - { id: debrief, controls: [] }
+  - { id: copies }
+  - { id: renew }
+  - { id: debrief }
 goals:
   created: { object: { target: configmap/today, path: data.SPECIAL, equals: cheesecake }, stableFor: 0s }
   used:

@@ -21,11 +21,9 @@ picture: [secret/wifi, deployment/till]
 steps:
   - { id: see, ask: { options: [key, anybody, nobody], answer: anybody, observeAt: decode, shownBy: [moonlight] } }
   - { id: decode }
-  - id: change
-    controls: [pods/app=till, { at: secret/wifi, en: Change, es: Cambiar, run: sh new-wifi.sh }]
+  - { id: change }
   - id: create
     picture: [secret/db, deployment/db]
-    controls: []
     goals: [created]
     solution: ["kubectl create secret generic db --from-literal=password=espresso"]
     decoys: [["kubectl create configmap db --from-literal=password=espresso"]]
@@ -60,10 +58,9 @@ steps:
         EOF
       - kubectl apply -f db.yaml
     decoys: [["kubectl set env deployment/db POSTGRES_PASSWORD=other"], ["kubectl set env deployment/db --from=secret/db --prefix=POSTGRES_"]]
-  - { id: lose, controls: [{ at: secret/db, en: Delete, es: Borrar, run: kubectl delete secret db }] }
-  - { id: replace, controls: [pods/app=db] }
+  - { id: lose }
+  - { id: replace }
   - id: fix
-    controls: []
     goals: [back]
     marks: { at: secret/db, en: the pod's Secret is deleted, es: falta el Secret del pod }
   - { id: debrief }

@@ -66,8 +66,8 @@ steps:
       - kubectl apply -f orders.yaml
     decoys: [["printf '      volumes: [{ name: disk, persistentVolumeClaim: { claimName: orders } }]\\n' >> orders.yaml", "kubectl apply -f orders.yaml"]]
   - { id: write, ask: { options: [both, data, none], answer: data, observeAt: replace, shownBy: ["No such file"] } }
-  - { id: replace, controls: [pods/app=orders] }
-  - { id: tidy, picture: [deployment/orders, pvc/orders], controls: [] }
+  - { id: replace }
+  - { id: tidy, picture: [deployment/orders, pvc/orders] }
   - id: fix
     symptomOnly: true
     goals: [found]

@@ -36,7 +36,7 @@ const cases: [id: string, stepId: string, lines: string[], Result][] = [
   ['first-labels', 'predict', ['kubectl label pod menu env=prod --overwrite'], experiment],
   ['first-deployment', 'predict', ['kubectl scale deployment menu --replicas=0'], experiment],
   ['one-node-full', 'apart', ["sed -i 's#kubernetes.io/hostname#topology.kubernetes.io/zone#' cart.yaml"], experiment],
-  ['first-volume', 'replace', ['kubectl exec deployment/orders -- mv /data/a /tmp/b'], experiment],
+  ['first-volume', 'replace', ['kubectl exec deployment/orders -- mv /data/order /tmp/b'], experiment],
 ];
 
 test.each(sweep(cases, oneIn(4)))('%s at %s: %j', { timeout: 300_000 }, async (id, stepId, lines, expected) => {
