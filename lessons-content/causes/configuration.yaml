@@ -186,7 +186,7 @@ causes:
     look: kubectl get namespace <namespace> --show-labels
     shows: enforce=restricted
     en: The namespace enforced the level `restricted` of Pod Security, where only a warning was meant. The API server refused every new pod.
-    es: El namespace imponía el nivel `restricted` de Pod Security, cuando solo se quería un aviso. El API server rechazaba todos los pods nuevos.
+    es: El namespace imponía el nivel `restricted` de Pod Security, cuando solo hacía falta un aviso. El API server rechazaba todos los pods nuevos.
     solutions: [[kubectl label namespace <namespace> pod-security.kubernetes.io/enforce- pod-security.kubernetes.io/warn=restricted, k rollout restart deployment]]
   account-deleted:
     study: [nameless-pods]

@@ -8,7 +8,7 @@ causes:
     subject: Node/<storeNode>
     marks: { en: "<storeNode> is dead, with the volume of <store>", es: "<storeNode> ha muerto con el volumen de <store>" }
     staysBroken: [<storeNode>]
-    log: { en: "backup of the database copied to the laptop, ~/backups", es: "copia de la base de datos guardada en el portátil, ~/backups" }
+    log: { en: "backup of the database copied to the laptop, ~/backups", es: "copia de la base de datos guardada en la laptop, ~/backups" }
     harmless: mkdir -p backups; k exec <postgres>-0 -- pg_dump -U <namespace> --data-only > backups/<store>.sql || true
     breaks: mkdir -p backups; k exec <postgres>-0 -- pg_dump -U <namespace> --data-only > backups/<store>.sql
     develops: { run: fault inject power <storeNode>, settle: 60s }

@@ -42,7 +42,7 @@ causes:
     skills: [rollouts]
     subject: Deployment/<namespace>/<app>
     marks: { en: imagePullPolicy Never; no node has the image, es: imagePullPolicy Never; ningún nodo tiene la imagen }
-    log: { en: "a new version, tested on a laptop", es: "una versión nueva, probada en un portátil" }
+    log: { en: "a new version, tested on a laptop", es: "una versión nueva, probada en una laptop" }
     breaks: "k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, image: \"<appImage>:1.5\", imagePullPolicy: Never}]}}}'"
     look: k get deployment <app> -o yaml
     shows: "imagePullPolicy: Never"

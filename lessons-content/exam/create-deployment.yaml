@@ -12,8 +12,8 @@ goals:
     check:
       like: { target: deployment/<ns>/<app>, ready: true, has: { spec: { replicas: <count>, template: { spec: { containers: [{ image: "nginx:<tag>" }] } } } } }
   label:
-    en: Its pods have the label `tier=<tier>`.
-    es: Sus pods llevan la etiqueta `tier=<tier>`.
+    en: The pods have the label `tier=<tier>`.
+    es: Los pods deben llevar la etiqueta `tier=<tier>`.
     check: { like: { target: deployment/<ns>/<app>, has: { spec: { template: { metadata: { labels: { tier: <tier> } } } } } } }
   budget:
     en: Create the PodDisruptionBudget `<budget>` for these pods, with `minAvailable` set to <least>.

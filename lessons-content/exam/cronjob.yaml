@@ -29,7 +29,7 @@ goals:
     check: { like: { target: cronjob/<ns>/<cron>, has: { spec: { concurrencyPolicy: { $any: [Forbid, Replace] }, successfulJobsHistoryLimit: <kept> } } } }
   deadline:
     en: A Job is stopped after <deadline> seconds.
-    es: Un Job se detiene a los <deadline> segundos.
+    es: Cada Job debe detenerse a los <deadline> segundos.
     check:
       like:
         target: cronjob/<ns>/<cron>

@@ -12,7 +12,7 @@ goals:
     check: { like: { target: daemonset/<ns>/<app>, ready: true, has: { spec: { template: { spec: { containers: [{ image: "httpd:2.4" }] } } } } } }
   requests:
     en: Each pod requests `<cpu>m` of CPU and `<memory>Mi` of memory.
-    es: Cada pod pide `<cpu>m` de CPU y `<memory>Mi` de memoria.
+    es: Cada pod debe pedir `<cpu>m` de CPU y `<memory>Mi` de memoria.
     check:
       like: { target: daemonset/<ns>/<app>, has: { spec: { template: { spec: { containers: [{ resources: { requests: { cpu: <cpu>m, memory: <memory>Mi } } }] } } } } }
   everywhere:

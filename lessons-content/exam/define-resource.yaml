@@ -12,8 +12,8 @@ goals:
     check:
       like: { target: crd/backups.<group>.example.com, has: { spec: { scope: Namespaced, names: { kind: Backup }, versions: [{ name: v1, served: true }] } } }
   schema:
-    en: Its schema has the integer field `spec.keepDays`.
-    es: Su esquema tiene el campo `spec.keepDays`, de tipo entero.
+    en: The CRD’s schema has the integer field `spec.keepDays`.
+    es: El esquema del CRD debe tener el campo `spec.keepDays`, de tipo entero.
     check:
       like:
         target: crd/backups.<group>.example.com

@@ -18,7 +18,7 @@ text:
 goals:
   lost:
     en: One pod on it has no controller, so nothing will replace it. Write its name to `/opt/answer`.
-    es: Uno de sus pods no tiene controller, así que nada lo va a reemplazar. Escribe su nombre en `/opt/answer`.
+    es: Uno de sus pods no tiene controlador, así que nada lo va a reemplazar. Escribe su nombre en `/opt/answer`.
     check: { answer: { names: [<bare>] } }
   cordoned:
     en: Make the node unschedulable.

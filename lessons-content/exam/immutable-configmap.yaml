@@ -24,11 +24,11 @@ goals:
               found "configmap/<other> has the keys %s, not only REGION." "configmap/<other> tiene las claves %s, no solo REGION." "$seen"
   changed:
     en: The ConfigMap `<config>` is immutable already. Set its key `MODE` to `<new>`. It keeps its name and its other key, and ends up immutable.
-    es: El ConfigMap `<config>` ya es inmutable. Dale a su clave `MODE` el valor `<new>`. Conserva su nombre y su otra clave, y queda inmutable.
+    es: El ConfigMap `<config>` ya es inmutable. Dale a su clave `MODE` el valor `<new>`. Debe conservar su nombre y su otra clave, y quedar inmutable.
     check: { like: { target: configmap/<ns>/<config>, has: { immutable: true, data: { MODE: <new>, WORKERS: "<workers>" } } } }
   used:
     en: The pod of the Deployment `<app>` gets the new value from that ConfigMap.
-    es: El pod del Deployment `<app>` recibe el valor nuevo de ese ConfigMap.
+    es: El pod del Deployment `<app>` debe recibir el valor nuevo de ese ConfigMap.
     check:
       like: { target: deployment/<ns>/<app>, ready: true, has: { spec: { template: { spec: { containers: [{ $has: <config>, env: { $not: [{ value: <new> }] } }] } } } } }
       and:

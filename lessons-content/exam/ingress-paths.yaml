@@ -17,11 +17,11 @@ text:
 goals:
   ingress:
     en: Create the Ingress `<name>` for that host only, with the controller’s IngressClass.
-    es: Crea el Ingress `<name>` solo para ese host, con la IngressClass del controller.
+    es: Crea el Ingress `<name>` solo para ese host, con la IngressClass del controlador.
     check: { like: { target: ingress/<ns>/<name>, has: { spec: { ingressClassName: traefik, defaultBackend: null, rules: { $only: [{ host: <site>.example }] } } } } }
   api:
     en: The path `/<path>` and all paths below it go to the Service `<back>`.
-    es: La ruta `/<path>` y todas las que cuelgan de ella van al Service `<back>`.
+    es: La ruta `/<path>` y todas las que cuelgan de ella deben ir al Service `<back>`.
     check:
       like:
         target: ingress/<ns>/<name>
@@ -39,7 +39,7 @@ goals:
           "El Ingress nombra el puerto %s del Service <back>, cuyo puerto es el <port>." "$seen"
   rest:
     en: All other paths go to the Service `<front>`.
-    es: Las demás rutas van al Service `<front>`.
+    es: Las demás rutas deben ir al Service `<front>`.
     check: { reach: { from: laptop, to: "http://<site>.example/any/page", says: <front> } }
     diagnosis: |
       ingress=$(kubectl -n <ns> get ingress <name> -o json) || exit

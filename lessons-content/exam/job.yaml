@@ -13,12 +13,12 @@ goals:
       like: { target: job/<ns>/<job>, has: { spec: { template: { spec: { containers: [{ image: "busybox:1.37" }] } } } } }
       and: [{ log: { pods: <ns>/<job>-, has: <word> } }]
   counts:
-    en: It completes <count> times, with <parallel> pods at a time.
-    es: Se completa <count> veces, con <parallel> pods a la vez.
+    en: The Job completes <count> times, with <parallel> pods at a time.
+    es: El Job debe completarse <count> veces, con <parallel> pods a la vez.
     check: { like: { target: job/<ns>/<job>, has: { spec: { completions: <count>, parallelism: <parallel> }, status: { succeeded: <count> } } } }
   retries:
-    en: Its limit of retries is <retries>.
-    es: Su límite de reintentos es <retries>.
+    en: The Job’s limit of retries is <retries>.
+    es: El límite de reintentos del Job debe ser <retries>.
     check: { like: { target: job/<ns>/<job>, has: { spec: { backoffLimit: <retries> } } } }
 solutions:
   - |

@@ -28,8 +28,8 @@ goals:
             ! get <app> <other> ||
               found "The pod <app> can still connect to the pod <other>." "El pod <app> todavía puede conectarse al pod <other>."
   names:
-    en: They can still resolve names, over UDP and TCP, so that `http://<db>` answers.
-    es: Siguen pudiendo resolver nombres, por UDP y TCP, de modo que `http://<db>` responde.
+    en: The pods can still resolve names, over UDP and TCP, so that `http://<db>` answers.
+    es: Los pods deben poder seguir resolviendo nombres, por UDP y TCP, de modo que `http://<db>` responde.
     check:
       like:
         target: networkpolicy/<ns>/<policy>

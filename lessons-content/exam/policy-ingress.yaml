@@ -17,7 +17,7 @@ text:
 goals:
   namespace:
     en: The pods with `app=<app>` accept connections only from the namespace `<far>`.
-    es: Los pods con `app=<app>` solo aceptan conexiones del namespace `<far>`.
+    es: Los pods con `app=<app>` solo deben aceptar conexiones del namespace `<far>`.
     check:
       reach: { from: pod/<ns>/<friend>, to: "http://<app>/", status: 0 }
       and:

@@ -15,8 +15,8 @@ goals:
     es: Crea la PriorityClass `<class>`. Su valor supera en 100 al de la clase más alta cuyo nombre no empieza por `system-`.
     check: { like: { target: priorityclass/<class>, has: { value: <high>100 } } }
   polite:
-    en: Its pods never preempt other pods.
-    es: Sus pods nunca desalojan a otros pods.
+    en: Pods of that class never preempt other pods.
+    es: Los pods de esa clase nunca deben desalojar a otros.
     check: { like: { target: priorityclass/<class>, has: { preemptionPolicy: Never } } }
   used:
     en: Make the Deployment `<app>` use it.

@@ -12,7 +12,7 @@ text:
 goals:
   readiness:
     en: A readiness probe requests `/` on port 80 by HTTP, first after <delay> seconds, then every <period> seconds.
-    es: Una sonda de readiness pide `/` por HTTP en el puerto 80, primero a los <delay> segundos y luego cada <period>.
+    es: Una sonda de readiness debe pedir `/` por HTTP en el puerto 80, primero a los <delay> segundos y luego cada <period>.
     check:
       like:
         target: deployment/<ns>/<app>
@@ -20,7 +20,7 @@ goals:
         has: { spec: { template: { spec: { containers: [{ readinessProbe: { httpGet: { path: /, port: 80 }, initialDelaySeconds: <delay>, periodSeconds: <period> } }] } } } }
   liveness:
     en: A liveness probe opens a TCP connection to port 80. The container restarts after <failures> failures in a row.
-    es: Una sonda de liveness abre una conexión TCP al puerto 80. El contenedor se reinicia tras <failures> fallos seguidos.
+    es: Una sonda de liveness debe abrir una conexión TCP al puerto 80. El contenedor debe reiniciarse tras <failures> fallos seguidos.
     check:
       like:
         target: deployment/<ns>/<app>

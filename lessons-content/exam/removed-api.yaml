@@ -46,7 +46,7 @@ text:
 goals:
   cron:
     en: The CronJob exists, with the same schedule.
-    es: El CronJob existe, con el mismo horario.
+    es: El CronJob debe existir, con el mismo horario.
     check:
       like: { target: cronjob/<ns>/<cron>, has: { spec: { schedule: "0 <hour> * * *" } } }
       # Not `manifest`: a mistake in the file's Ingress must not cost this part too.
@@ -57,7 +57,7 @@ goals:
               found "/opt/<file>.yaml has %s, not batch/v1." "/opt/<file>.yaml tiene %s, no batch/v1." "$(grep batch/ /opt/<file>.yaml)"
   ingress:
     en: The Ingress exists, with the same host, path and backend, and the path type Prefix.
-    es: El Ingress existe, con el mismo host, ruta y backend, y el tipo de ruta Prefix.
+    es: El Ingress debe existir, con el mismo host, ruta y backend, y el tipo de ruta Prefix.
     check:
       manifest:
         path: /opt/<file>.yaml

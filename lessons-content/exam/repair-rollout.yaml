@@ -14,12 +14,12 @@ text:
   es: El Deployment `<app>` debería ejecutar nginx 1.27, pero no arranca ningún pod. Cambia solo el Deployment.
 goals:
   image:
-    en: Its image is the official one with the tag `1.27`.
-    es: Su imagen es la oficial, con el tag `1.27`.
+    en: The image is the official one with the tag `1.27`.
+    es: La imagen debe ser la oficial, con el tag `1.27`.
     check: { like: { target: deployment/<ns>/<app>, has: { spec: { template: { spec: { containers: [{ image: "nginx:1.27" }] } } } } } }
   running:
     en: Both pods are Ready, and still take the variable `MODE` from their ConfigMap.
-    es: Los dos pods están listos y siguen tomando la variable `MODE` de su ConfigMap.
+    es: Los dos pods deben estar listos y seguir tomando la variable `MODE` de su ConfigMap.
     check:
       like:
         target: deployment/<ns>/<app>

@@ -22,7 +22,7 @@ goals:
       like: { target: deployment/<ns>/<app>, ready: true, has: { spec: { replicas: <count>, template: { spec: { containers: [{ image: "nginx:<tag>" }] } } } } }
   cause:
     en: The rollout history shows `ticket <ticket>` as the cause of the newest revision.
-    es: El historial de rollouts muestra `ticket <ticket>` como causa de la última revisión.
+    es: El historial de rollouts debe mostrar `ticket <ticket>` como causa de la última revisión.
     check:
       succeeds: |
         seen=$(kubectl -n <ns> rollout history deployment <app> | grep . | tail -n 1)

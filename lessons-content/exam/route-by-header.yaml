@@ -20,7 +20,7 @@ text:
 goals:
   header:
     en: Requests with the header `X-Track` set to `<track>` all go to the Service `<new>`.
-    es: Todas las peticiones con la cabecera `X-Track` igual a `<track>` van al Service `<new>`.
+    es: Todas las peticiones con la cabecera `X-Track` igual a `<track>` deben ir al Service `<new>`.
     check:
       like:
         target: httproute/<ns>/<route>

@@ -21,7 +21,7 @@ goals:
         has: { spec: { containers: [{ image: "nginx:1.27", env: [{ name: DB_PASSWORD, valueFrom: { secretKeyRef: { name: <secret>, key: password } } }] }] } }
   files:
     en: The pod also has the Secret’s keys as files in `/etc/<dir>`.
-    es: El pod tiene además las claves del Secret como archivos en `/etc/<dir>`.
+    es: El pod debe tener además las claves del Secret como archivos en `/etc/<dir>`.
     check:
       like: { target: pod/<ns>/<app>, has: { spec: { volumes: [{ $any: [{ secret: { secretName: <secret> } }, { projected: { sources: [{ secret: { name: <secret> } }] } }] }] } } }
       and:

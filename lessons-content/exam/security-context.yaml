@@ -11,16 +11,16 @@ text:
   es: Modifica el Deployment `<app>`. Después, su pod debe estar listo.
 goals:
   user:
-    en: Its process runs as user <user> and group <group>.
-    es: Su proceso corre con el usuario <user> y el grupo <group>.
+    en: The process runs as user <user> and group <group>.
+    es: El proceso debe correr con el usuario <user> y el grupo <group>.
     check:
       succeeds: |
         seen=$(kubectl -n <ns> exec deployment/<app> -- sh -c 'echo $(id -u):$(id -g)')
         echo "$seen" | grep -qx <user>:<group> ||
           found "For user and group, the pod gives %s, not <user>:<group>." "Como usuario y grupo, el pod da %s, no <user>:<group>." "$seen"
   locked:
-    en: Its root file system is read-only, and it cannot gain privileges.
-    es: Su sistema de archivos raíz es de solo lectura, y no puede ganar privilegios.
+    en: The root file system is read-only, and the process cannot gain privileges.
+    es: El sistema de archivos raíz debe ser de solo lectura, y el proceso no debe poder ganar privilegios.
     check:
       like:
         target: deployment/<ns>/<app>

@@ -15,7 +15,7 @@ goals:
       like: { target: statefulset/<ns>/<app>, ready: true, has: { spec: { replicas: <count>, template: { spec: { containers: [{ image: "nginx:1.27" }] } } } } }
   volumes:
     en: Each pod has its own claim for `<size>Mi`, mounted at `/<dir>`.
-    es: Cada pod tiene su propio claim de `<size>Mi`, montado en `/<dir>`.
+    es: Cada pod debe tener su propio claim de `<size>Mi`, montado en `/<dir>`.
     check:
       like:
         target: statefulset/<ns>/<app>

@@ -10,8 +10,8 @@ goals:
     es: Crea la StorageClass `<class>` con el provisioner de la clase `standard`. Un volumen solo se crea cuando un pod lo necesita.
     check: { like: { target: storageclass/<class>, has: { provisioner: rancher.io/local-path, volumeBindingMode: WaitForFirstConsumer } } }
   kept:
-    en: Its volumes stay when their claims are deleted.
-    es: Sus volúmenes se conservan cuando se borran sus claims.
+    en: Volumes of that class stay when their claims are deleted.
+    es: Los volúmenes de esa clase deben conservarse cuando se borran sus claims.
     check: { like: { target: storageclass/<class>, has: { reclaimPolicy: Retain } } }
   default:
     en: Make it the only default class.

@@ -32,4 +32,4 @@ hints:
     es: La primera palabra de `command` es el programa. ¿Arranca? Y si arranca, ¿termina bien?
 note:
   en: "0 is success, and 1 a program that failed. 127 is a shell that did not find a command, and 128 a program that could not be started. Here each leads to a restart."
-  es: "0 es éxito, y 1, un programa que falló. 127 es un shell que no encontró un comando, y 128, un programa que no pudo arrancar. Aquí todos provocan un reinicio."
+  es: "0 es éxito, y 1, un programa que falló. 127 es una shell que no encontró un comando, y 128, un programa que no pudo arrancar. Aquí todos provocan un reinicio."

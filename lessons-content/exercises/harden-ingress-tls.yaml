@@ -31,4 +31,4 @@ solutions:
 alsoWrong: { "kubectl create secret": "kubectl -n kube-public create secret" }
 note:
   en: If the controller does not find the Secret, it serves a default certificate. `curl -k` hides that mistake, and `--cacert` shows it.
-  es: Si el controller no encuentra el Secret, sirve un certificado por defecto. `curl -k` oculta ese error, y `--cacert` lo muestra.
+  es: Si el controlador no encuentra el Secret, sirve un certificado por defecto. `curl -k` oculta ese error, y `--cacert` lo muestra.

@@ -27,13 +27,13 @@ const spanish: typeof english = {
     `${first === last ? 'esta línea se toma por salida y no se ejecuta' : `las líneas ${first} a ${last} se toman por salida y no se ejecutan`}; para ejecutar una línea, ponle $ delante`,
   unknownCommand: (name) =>
     `esta línea no se ejecuta, porque ${name} no es un comando conocido; para ejecutarla, ponle $ delante`,
-  noValidCommand: 'esta línea no se ejecuta, porque el shell no puede analizarla; corrígela, o ponle $ delante',
+  noValidCommand: 'esta línea no se ejecuta, porque la shell no puede analizarla; corrígela, o ponle $ delante',
   commentedOut: 'aquí hay un comando comentado, que se omite; para mostrar el comentario, escríbelo como una frase',
   afterEndless: 'esta línea y el resto de su bloque no se ejecutan; termina el comando que tienen encima',
   typographic: (signs) =>
-    `esta línea tiene el signo tipográfico ${signs}, que ni el shell ni YAML toman por comilla o guion; escribe ' " o -`,
+    `esta línea tiene el signo tipográfico ${signs}, que ni la shell ni YAML toman por comilla o guion; escribe ' " o -`,
   noBreakSpace:
-    'esta línea tiene un espacio de no separación, que se ejecuta como espacio; un shell real necesita uno normal',
+    'esta línea tiene un espacio de no separación, que se ejecuta como espacio; una shell real necesita uno normal',
   partOfFile: (name) =>
     `este bloque es solo una parte de ${name}, así que no cambia ese archivo; para cambiarlo, muestra el archivo entero`,
   editorLeftOut: (name) => `este editor no se abre, porque el bloque que le sigue se guarda como ${name}`,

@@ -184,10 +184,10 @@ test('the controls stop the kubelet and a container, while the API still says Ru
     ╭ API server ────────────╮  ╭ node-1 ✗ apagado ╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╮
     │                        │  ┆                                                                      ┆
     │ Lease de hace 9 s      │  ┆                  ╭ kubelet ╌╌╌╌╮                     ╭ containerd ╌╮ ┆
-    │ nodo aún Ready         │╌╌╌╌╌╌╌╌╌ ✗ ╌╌╌╌╌╌╌╌╌┆ ✗ parado    ┆╌╌╌╌╌╌╌╌╌ ✗ ╌╌╌╌╌╌╌╌╌┆ ✗ parado    ┆ ┆
+    │ nodo aún listo         │╌╌╌╌╌╌╌╌╌ ✗ ╌╌╌╌╌╌╌╌╌┆ ✗ detenido  ┆╌╌╌╌╌╌╌╌╌ ✗ ╌╌╌╌╌╌╌╌╌┆ ✗ detenido  ┆ ┆
     │                        │  ┆                  ╰╌╌╌╌╌╌╌╌╌╌╌╌╌╯                     ╰╌╌╌╌╌╌╌╌╌╌╌╌╌╯ ┆
     │                        │  ┆                                                                      ┆
-    │                        │  ┆ volúmenes    sandbox    red    imagen    init    arranque    probes  ┆
+    │                        │  ┆ volúmenes    sandbox    red    imagen    init    arranque    sondas  ┆
     │ web-…-sd7cp            │  ┆     ⊘ ╌╌╌╌╌╌╌╌╌ ✗ ╌╌╌╌╌╌ ○ ╌╌╌╌╌ ○ ╌╌╌╌╌╌ ○ ╌╌╌╌╌╌╌ ○ ╌╌╌╌╌╌╌╌ ○     ┆
     │ ▲ 1/1 Running          │  ┆ web-…-sd7cp  ✗ no corre nada · 1 reinicio                            ┆
     │                        │  ┆ la API aún dice Running                                              ┆

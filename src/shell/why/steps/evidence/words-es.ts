@@ -70,7 +70,7 @@ export const evidenceSpanish: Sentences<EvidenceKinds> = {
   runsCommand: ({ container, line, entrypoint }) =>
     `El contenedor ${container} ejecuta ${shorten(line)}${unless(entrypoint, `; su command sustituye a ${entrypoint} de la imagen`)}.`,
   onlyArgument: ({ sign }) =>
-    `Ahí “${sign}” es solo un argumento. Un shell sí lo interpreta: [sh, -c, "la línea entera"].`,
+    `Ahí “${sign}” es solo un argumento. Una shell sí lo interpreta: [sh, -c, "la línea entera"].`,
   restartsAlways: 'Eso termina sin error, y restartPolicy: Always lo vuelve a iniciar.',
   hookRuns: ({ container, hook }) => `Falló el hook postStart del contenedor ${container}: ${shorten(hook)}`,
   portHeld: ({ port, holder }) => `${holder} ya escucha en el puerto ${port}, en la misma dirección IP.`,
@@ -112,7 +112,7 @@ export const evidenceSpanish: Sentences<EvidenceKinds> = {
   oneWord: ({ word }) =>
     `“${shorten(word)}” se pasa como una sola palabra. Pon cada argumento en su propio elemento de la lista.`,
   onlyFirstWord: ({ script }) =>
-    `Con -c el shell solo ejecuta “${shorten(script)}”. Pon todo el script en ese único elemento de la lista.`,
+    `Con -c la shell solo ejecuta “${shorten(script)}”. Pon todo el script en ese único elemento de la lista.`,
   unexpandedInProbe: ({ reference, probe }) =>
     `${reference} no recibe su valor en la ${probe}. Una sonda no tiene shell, y solo sustituye $(NOMBRE) por un valor literal de env.`,
   lacksProgram: ({ image, program }) => `El contenedor (imagen ${image}) no tiene ${program} en su PATH.`,

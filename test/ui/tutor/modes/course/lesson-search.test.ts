@@ -43,6 +43,13 @@ test.each([
   expect(search(query).slice(0, 3)).toContain(id);
 });
 
+test.each([
+  ['etiquetas', 'labels', 'first-labels'],
+  ['sondas', 'probes', 'first-probes'],
+])('a search for "%s" and one for "%s" both have %s among their first three', (spanish, english, id) => {
+  for (const query of [spanish, english]) expect(search(query).slice(0, 3), query).toContain(id);
+});
+
 test.each(['zzzz', 'constructor', '(((', '漢字'])('a search for "%s" finds nothing', (query) => {
   expect(search(query)).toEqual([]);
 });
