@@ -33,8 +33,8 @@ goals:
         - succeeds: |
             seen=$(kubectl -n <ns> get deployment <app> -o jsonpath='{.spec.replicas}')
             [ "$seen" = $((10 - <tenths>)) ] ||
-              found "deployment/<app> has $seen replicas, not $((10 - <tenths>))." \
-                "deployment/<app> tiene $seen réplicas, no $((10 - <tenths>))."
+              found "The Deployment <app> has $seen replicas, not $((10 - <tenths>))." \
+                "El Deployment <app> tiene $seen réplicas, no $((10 - <tenths>))."
 solutions:
   - |
     kubectl -n <ns> apply -f - <<EOF

@@ -24,7 +24,7 @@ goals:
               (.volumes[]? | select(.persistentVolumeClaim.claimName == "<claim>").name) as $claim |
               .containers[].volumeMounts[]? | select(.name == $claim).mountPath')
             [ -n "$seen" ] ||
-              found "No container of deployment/<app> mounts the claim <claim>." "Ningún contenedor de deployment/<app> monta el claim <claim>."
+              found "No container of the Deployment <app> mounts the claim <claim>." "Ningún contenedor del Deployment <app> monta el claim <claim>."
             echo "$seen" | grep -qx '/*<dir>/*' ||
               found "The claim <claim> is mounted at $seen, not at /<dir>." "El claim <claim> está montado en $seen, no en /<dir>."
     diagnosis: |
@@ -33,8 +33,8 @@ goals:
         .volumes[] | select(.name == $mounted and .persistentVolumeClaim.claimName != "<claim>") |
         "\(.name) (\(if .persistentVolumeClaim then "claimName: " + .persistentVolumeClaim.claimName else del(.name) | keys[0] end))"')
       [ -z "$seen" ] ||
-        found "At /<dir>, deployment/<app> mounts the volume $seen. That volume needs persistentVolumeClaim.claimName: <claim>." \
-          "En /<dir>, deployment/<app> monta el volumen $seen. Ese volumen necesita persistentVolumeClaim.claimName: <claim>."
+        found "At /<dir>, the Deployment <app> mounts the volume $seen. That volume needs a persistentVolumeClaim with claimName: <claim>." \
+          "En /<dir>, el Deployment <app> monta el volumen $seen. Ese volumen necesita un persistentVolumeClaim con claimName: <claim>."
 solutions:
   - |
     kubectl -n <ns> apply -f - <<EOF

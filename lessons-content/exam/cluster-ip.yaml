@@ -27,7 +27,7 @@ goals:
         [ -e /opt/answer ] || missing /opt/answer
         seen=$(xargs < /opt/answer); name=<service>.<ns>.svc.cluster.local
         echo "$seen" | grep -qxF -e $name -e $name. ||
-          found "/opt/answer says %s, not $name." "/opt/answer dice %s, no $name." "$(lines /opt/answer)"
+          found "The file /opt/answer says %s, not $name." "El archivo /opt/answer dice %s, no $name." "$(lines /opt/answer)"
 solutions:
   - |
     kubectl -n <ns> describe deployment <app>

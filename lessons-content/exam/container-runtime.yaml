@@ -21,8 +21,8 @@ goals:
         id=$(cat /opt/answer) || missing /opt/answer
         real=$(kubectl -n <ns> get pod <app> -o jsonpath='{.status.containerStatuses[0].containerID}')
         [ ${#id} -ge 12 ] && [[ $real == containerd://"${id#containerd://}"* ]] ||
-          found "/opt/answer says %s, but the container has the ID ${real:13:13}." \
-            "/opt/answer dice %s, pero el contenedor tiene el ID ${real:13:13}." \
+          found "The file /opt/answer says %s, but the container has the ID ${real:13:13}." \
+            "El archivo /opt/answer dice %s, pero el contenedor tiene el ID ${real:13:13}." \
             "$(lines /opt/answer)"
   log:
     en: Write that container’s log to `/opt/<app>.log`.

@@ -23,8 +23,8 @@ goals:
       and:
         - succeeds: |
             kubectl -n <ns> scale deployment <app> --replicas=6 && sleep 5 && kubectl -n <ns> get pdb <budget> -o jsonpath='{.status.expectedPods}' | grep -qx 6 ||
-              found "pdb/<budget> selects %s, which does not cover new pods of deployment/<app>." \
-                "pdb/<budget> selecciona %s, y eso no cubre los pods nuevos de deployment/<app>." \
+              found "The PodDisruptionBudget <budget> selects %s, which does not cover new pods of the Deployment <app>." \
+                "El PodDisruptionBudget <budget> selecciona %s, y eso no cubre los pods nuevos del Deployment <app>." \
                 "$(kubectl -n <ns> describe pdb <budget> | sed -n 's/^Selector://p')"
 solutions:
   - |

@@ -38,7 +38,7 @@ goals:
       read_spec() { echo "$object" | jq -er ".spec.template.spec | $1"; }
       read_spec 'tostring | contains("<node>")' &&
         found "The pods select <node> by its name, and must use only the label team=<team>." \
-          "Los pods eligen <node> por su nombre, y solo deben usar el label team=<team>."
+          "Los pods eligen <node> por su nombre, y solo deben usar la etiqueta team=<team>."
       seen=$(read_spec '[.tolerations[]? | "\(.key // "*")=\(if .operator == "Exists" then "*" else .value // "" end):\(.effect // "*")"] | join(" ")')
       echo "$seen" | grep -qE '(^| )(team|[*])=(<team>|[*]):(NoSchedule|[*])' ||
         found "The pods do not tolerate the taint team=<team>:NoSchedule. They tolerate %s." \

@@ -23,7 +23,7 @@ goals:
         ask() {
           seen=$(kubectl -n <ns> exec <client> -- nslookup $1.)
           echo "$seen" | grep -qwF $2 ||
-            found "nslookup $1 gives %s, not $2." "nslookup $1 da %s, no $2." "$(echo "$seen" | grep . | tail -n 1)"
+            found "The command nslookup $1 gives %s, not $2." "El comando nslookup $1 da %s, no $2." "$(echo "$seen" | grep . | tail -n 1)"
         }
         ask <name>.internal 192.0.2.<address>
         ask kubernetes.default.svc.cluster.local 10.96.0.1

@@ -14,10 +14,10 @@ goals:
       succeeds: |
         ssh cp-1 test -e /opt/<name>.db || missing /opt/<name>.db cp-1
         ssh cp-1 etcdutl snapshot status /opt/<name>.db ||
-          found "/opt/<name>.db is not a snapshot: etcdutl says %s." "/opt/<name>.db no es un snapshot: etcdutl dice %s."
+          found "The file /opt/<name>.db is not a snapshot: etcdutl says %s." "El archivo /opt/<name>.db no es un snapshot: etcdutl dice %s."
         ssh cp-1 grep -q configmaps/default/<marker> /opt/<name>.db ||
-          found "/opt/<name>.db does not hold the current data: it lacks the ConfigMap <marker>." \
-            "/opt/<name>.db no tiene los datos actuales: le falta el ConfigMap <marker>."
+          found "The file /opt/<name>.db does not hold the current data: it lacks the ConfigMap <marker>." \
+            "El archivo /opt/<name>.db no tiene los datos actuales: le falta el ConfigMap <marker>."
   key:
     en: Write the path of the private key with which etcd serves its clients to `/opt/answer`.
     es: Escribe en `/opt/answer` la ruta de la clave privada con la que etcd atiende a sus clientes.

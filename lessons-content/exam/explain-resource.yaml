@@ -51,10 +51,10 @@ goals:
       succeeds: |
         seen=$(cat /opt/<file>.txt) || missing /opt/<file>.txt
         text=$(kubectl explain backup.spec.<field>) ||
-          found "kubectl explain says %s." "kubectl explain dice %s."
+          found "The command kubectl explain says %s." "El comando kubectl explain dice %s."
         [ "$text" = "$seen" ] ||
-          found "/opt/<file>.txt is not the output of kubectl explain backup.spec.<field>. They differ in %s." \
-            "/opt/<file>.txt no es la salida de kubectl explain backup.spec.<field>. Difieren en %s." \
+          found "The file /opt/<file>.txt is not the output of kubectl explain backup.spec.<field>. They differ in %s." \
+            "El archivo /opt/<file>.txt no es la salida de kubectl explain backup.spec.<field>. Difieren en %s." \
             "$(echo "$text" | grep -vxFf /opt/<file>.txt || grep -vxF "$text" /opt/<file>.txt)"
   required:
     en: Write the name of the one field that is required inside it to `/opt/answer`.

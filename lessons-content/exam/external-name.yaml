@@ -21,8 +21,8 @@ goals:
       and:
         - succeeds: |
             kubectl -n <ns> exec <client> -- wget -q -T 2 -O - http://<alias> | grep -q <page> ||
-              found "<client> does not get the page from http://<alias>. The externalName is %s." \
-                "<client> no recibe la página de http://<alias>. El externalName es %s." \
+              found "The pod <client> does not get the page from http://<alias>. The externalName is %s." \
+                "El pod <client> no recibe la página de http://<alias>. El externalName es %s." \
                 "$(kubectl -n <ns> get service <alias> -o jsonpath='{.spec.externalName}')"
     diagnosis: |
       seen=$(kubectl -n <ns> get service <alias> -o jsonpath='{.spec.externalName}') && [ -n "$seen" ] || exit

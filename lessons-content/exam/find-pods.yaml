@@ -35,7 +35,7 @@ goals:
     diagnosis: |
       [ -n "$(kubectl -n <ns> get pods -l owner=<owner> -o name)" ] && [ -z "$(kubectl -n <ns> get pods -o jsonpath='{..annotations.owner}')" ] &&
         found "The pods have owner=<owner> as a label, not as an annotation." \
-          "Los pods tienen owner=<owner> como label, no como anotación."
+          "Los pods tienen owner=<owner> como etiqueta, no como anotación."
 solutions:
   - |
     kubectl -n <ns> get pods -l 'team=<team>,env notin (test)' -o name > /opt/pods

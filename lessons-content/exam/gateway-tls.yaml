@@ -47,7 +47,7 @@ goals:
         - succeeds: |
             seen=$(curl -sS -m 3 --cacert /opt/tls.crt https://<site>.example/a)
             echo "$seen" | grep -q <page> ||
-              found "https://<site>.example/a gives %s, not the page of <app>." "https://<site>.example/a da %s, no la página de <app>." "$seen"
+              found "The address https://<site>.example/a gives %s, not the page of <app>." "La dirección https://<site>.example/a da %s, no la página de <app>." "$seen"
 solutions:
   - |
     kubectl -n <ns> describe ingress <old>

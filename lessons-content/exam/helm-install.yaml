@@ -36,7 +36,7 @@ goals:
         - succeeds: |
             seen=$(helm -n <ns> get values <release>)
             echo "$seen" | grep -q 'replicaCount.*<count>' ||
-              found "helm get values shows %s, without replicaCount: <count>." "helm get values muestra %s, sin replicaCount: <count>." "$seen"
+              found "The command helm get values shows %s, without replicaCount: <count>." "El comando helm get values muestra %s, sin replicaCount: <count>." "$seen"
     diagnosis: |
       values=$(helm -n <ns> get values <release>) || exit
       echo "$values" | grep -q '^replicaCount.*<count>' ||

@@ -38,10 +38,10 @@ goals:
       succeeds: |
         [ -e /opt/<file>.yaml ] || missing /opt/<file>.yaml
         grep -q '^kind: Deployment' /opt/<file>.yaml ||
-          found "/opt/<file>.yaml is not the rendered chart: it has no Deployment." \
-            "/opt/<file>.yaml no es el chart renderizado: no tiene ningún Deployment."
+          found "The file /opt/<file>.yaml is not the rendered chart: it has no Deployment." \
+            "El archivo /opt/<file>.yaml no es el chart renderizado: no tiene ningún Deployment."
         ! grep -q '^kind: CustomResourceDefinition' /opt/<file>.yaml ||
-          found "/opt/<file>.yaml still has CustomResourceDefinitions." "/opt/<file>.yaml todavía tiene CustomResourceDefinitions."
+          found "The file /opt/<file>.yaml still has CustomResourceDefinitions." "El archivo /opt/<file>.yaml todavía tiene CustomResourceDefinitions."
 solutions:
   - |
     helm repo add <repo> https://charts.jetstack.io

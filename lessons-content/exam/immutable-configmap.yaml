@@ -21,7 +21,7 @@ goals:
         - succeeds: |
             seen=$(kubectl -n <ns> get configmap <other> -o json | jq -r '.data | keys[]')
             [ "$seen" = REGION ] ||
-              found "configmap/<other> has the keys %s, not only REGION." "configmap/<other> tiene las claves %s, no solo REGION." "$seen"
+              found "The ConfigMap <other> has the keys %s, not only REGION." "El ConfigMap <other> tiene las claves %s, no solo REGION." "$seen"
   changed:
     en: The ConfigMap `<config>` is immutable already. Set its key `MODE` to `<new>`. It keeps its name and its other key, and ends up immutable.
     es: El ConfigMap `<config>` ya es inmutable. Dale a su clave `MODE` el valor `<new>`. Debe conservar su nombre y su otra clave, y quedar inmutable.

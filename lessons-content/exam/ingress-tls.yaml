@@ -22,8 +22,8 @@ goals:
       and:
         - succeeds: |
             [ "$(kubectl -n <ns> get secret <secret> -o jsonpath='{.data.tls\.crt}' | base64 -d)" = "$(cat /opt/tls.crt)" ] ||
-              found "The tls.crt of secret/<secret> is another certificate than /opt/tls.crt." \
-                "El tls.crt de secret/<secret> no es el certificado de /opt/tls.crt."
+              found "The tls.crt of the Secret <secret> is another certificate than /opt/tls.crt." \
+                "El tls.crt del Secret <secret> no es el certificado de /opt/tls.crt."
   ingress:
     en: Create the Ingress `<name>`, which sends all requests for that host to the Service `<app>`.
     es: Crea el Ingress `<name>`, que envía todas las peticiones para ese host al Service `<app>`.
@@ -34,8 +34,8 @@ goals:
             seen=$(curl -sSkL -m 3 http://<site>.example/a https://<site>.example/a)
             echo "$seen" | grep -q <page> && exit
             route=$(kubectl -n <ns> get ingress <name> -o jsonpath='{..path} ({..pathType}) → {..service.name}:{..port.*}')
-            found "<site>.example/a gives %s. Ingress: $route." \
-              "<site>.example/a da %s. Ingress: $route." \
+            found "The address <site>.example/a gives %s. Ingress: $route." \
+              "La dirección <site>.example/a da %s. Ingress: $route." \
               "$(curl -sSk -m 3 https://<site>.example/a)"
   tls:
     en: It serves `https://<site>.example` with that certificate.
@@ -44,11 +44,11 @@ goals:
       succeeds: |
         seen=$(curl -sS -m 3 --cacert /opt/tls.crt https://<site>.example/)
         [ $? != 60 ] ||
-          found "https://<site>.example serves another certificate. Under tls, the Ingress names %s." \
-            "https://<site>.example sirve otro certificado. En tls, el Ingress nombra %s." \
+          found "The address https://<site>.example serves another certificate. Under tls, the Ingress names %s." \
+            "La dirección https://<site>.example sirve otro certificado. En tls, el Ingress nombra %s." \
             "$(kubectl -n <ns> get ingress -o jsonpath='{..tls[*].hosts[*]} {..secretName}')"
         echo "$seen" | grep -q <page> ||
-          found "https://<site>.example gives %s, not the page of <app>." "https://<site>.example da %s, no la página de <app>." "$seen"
+          found "The address https://<site>.example gives %s, not the page of <app>." "La dirección https://<site>.example da %s, no la página de <app>." "$seen"
 solutions:
   - |
     kubectl -n <ns> create secret tls <secret> --cert=/opt/tls.crt --key=/opt/tls.key

@@ -32,8 +32,8 @@ goals:
           "El init container <init> no monta ningún volumen, así que lo que escribe se pierde."
       seen=$(read_spec '(.containers + .initContainers)[] | select(.name == "nginx") | [.volumeMounts[]?.mountPath] | join(" ")') || exit
       [[ $seen == */usr/share/nginx* ]] ||
-        found "nginx serves /usr/share/nginx/html, but its container mounts %s." \
-          "nginx sirve /usr/share/nginx/html, pero su contenedor monta %s." "$seen"
+        found "The nginx server serves /usr/share/nginx/html, but its container mounts %s." \
+          "El servidor nginx sirve /usr/share/nginx/html, pero su contenedor monta %s." "$seen"
 solutions:
   - |
     kubectl -n <ns> patch deployment <app> -p '

@@ -21,7 +21,7 @@ goals:
     check:
       succeeds: |
         kubectl kustomize /opt/<app> > /tmp/built ||
-          found "kubectl kustomize says %s." "kubectl kustomize dice %s."
+          found "The command kubectl kustomize says %s." "El comando kubectl kustomize dice %s."
         seen=$(grep POOL_SIZE /tmp/built) ||
           found "The key POOL_SIZE is missing: the kustomization generates %s." \
             "Falta la clave POOL_SIZE: la kustomization genera %s." \

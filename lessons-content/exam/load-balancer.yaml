@@ -27,7 +27,7 @@ goals:
         [ -e /opt/answer ] || missing /opt/answer
         seen=$(xargs < /opt/answer); address=$(kubectl -n <ns> get service <app> -o jsonpath='{.status.loadBalancer.ingress[0].ip}')
         [ "$seen" = "$address:<port>" ] ||
-          found "/opt/answer says %s, not $address:<port>." "/opt/answer dice %s, no $address:<port>." "$(lines /opt/answer)"
+          found "The file /opt/answer says %s, not $address:<port>." "El archivo /opt/answer dice %s, no $address:<port>." "$(lines /opt/answer)"
       and: [{ like: { target: service/<ns>/<app>, has: { spec: { ports: [{ port: <port> }] }, status: { loadBalancer: { ingress: [{}] } } } } }]
 solutions:
   - |

@@ -27,7 +27,7 @@ goals:
       succeeds: |
         get() { kubectl -n <ns> exec <client> -- wget -q -T 2 -O - http://<app>; }
         get ||
-          found "<client> does not reach http://<app> at all: %s." "<client> ni siquiera llega a http://<app>: %s."
+          found "The pod <client> does not reach http://<app> at all: %s." "El pod <client> ni siquiera llega a http://<app>: %s."
         echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: probe}, spec: {podSelector: {}}}' |
           kubectl -n <ns> apply -f - && sleep 5 && ! get ||
             found "With a NetworkPolicy that denies all traffic, <client> still reaches http://<app>." \

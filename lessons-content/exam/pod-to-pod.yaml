@@ -27,7 +27,7 @@ goals:
         [ -e /opt/answer ] || missing /opt/answer
         seen=$(xargs < /opt/answer); range=$(kubectl get node <node> -o jsonpath='{.spec.podCIDR}')
         [ "$seen" = "$range" ] ||
-          found "/opt/answer says %s, but <node> has the range $range." "/opt/answer dice %s, pero <node> tiene el rango $range." "$(lines /opt/answer)"
+          found "The file /opt/answer says %s, but <node> has the range $range." "El archivo /opt/answer dice %s, pero <node> tiene el rango $range." "$(lines /opt/answer)"
 solutions:
   - |
     ip=$(kubectl -n <ns> get pod <app> -o jsonpath='{.status.podIP}')

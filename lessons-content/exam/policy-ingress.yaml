@@ -28,8 +28,8 @@ goals:
       object=$(kubectl -n <ns> get networkpolicy <policy> -o json) || exit
       read_spec() { echo "$object" | jq -er ".spec | $1"; }
       read_spec '[.ingress[]?.from[]?] | any(.namespaceSelector and .podSelector == null) and any(.podSelector and .namespaceSelector == null)' &&
-        found "namespaceSelector and podSelector are two entries of from, so either is enough: pods of <ns> get in too. Merge them into one entry." \
-          "namespaceSelector y podSelector son dos entradas de from, y basta con una: también entran pods de <ns>. Únelos en una sola entrada."
+        found "The fields namespaceSelector and podSelector are two entries of from, so either is enough: pods of <ns> get in too. Merge them into one entry." \
+          "Los campos namespaceSelector y podSelector son dos entradas de from, y basta con una: también entran pods de <ns>. Únelos en una sola entrada."
       read_spec 'any(.ingress[]?.from[]?; .ipBlock or (.namespaceSelector | tostring | contains("NotIn")))' &&
         found "An entry of from uses ipBlock or NotIn, which does not limit the clients to the namespace <far>." \
           "Una entrada de from usa ipBlock o NotIn, y eso no limita los clientes al namespace <far>."
@@ -53,8 +53,8 @@ goals:
       object=$(kubectl -n <ns> get networkpolicy <policy> -o json) || exit
       read_spec() { echo "$object" | jq -er ".spec | $1"; }
       read_spec '[.ingress[]?.from[]?] | any(.namespaceSelector and .podSelector == null) and any(.podSelector and .namespaceSelector == null)' &&
-        found "namespaceSelector and podSelector are two entries of from, so either is enough: a pod of <far> needs no label. Merge them into one entry." \
-          "namespaceSelector y podSelector son dos entradas de from, y basta con una: un pod de <far> no necesita el label. Únelos en una sola entrada."
+        found "The fields namespaceSelector and podSelector are two entries of from, so either is enough: a pod of <far> needs no label. Merge them into one entry." \
+          "Los campos namespaceSelector y podSelector son dos entradas de from, y basta con una: un pod de <far> no necesita la etiqueta. Únelos en una sola entrada."
       read_spec 'any(.ingress[]?; .from == null)' &&
         found "An ingress rule has no from, so it admits every client. from and ports belong in one rule." \
           "Una regla de ingress no tiene from, así que admite a cualquier cliente. from y ports van en la misma regla."

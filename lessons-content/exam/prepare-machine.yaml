@@ -20,13 +20,13 @@ goals:
     check:
       succeeds: |
         ssh <node> 'test -z "$(swapon --show)"' ||
-          found "<node> still uses swap." "El swap sigue activo en <node>."
+          found "The node <node> still uses swap." "El swap sigue activo en <node>."
         ssh <node> 'swapon -a && test -z "$(swapon --show)"' ||
           found "Swap is off, but /etc/fstab turns it on again at the next boot." \
             "El swap está desactivado, pero /etc/fstab lo activa en el próximo arranque."
         ssh <node> grep -q ^/dev/vda1 /etc/fstab ||
-          found "/etc/fstab lost the line of the root file system, /dev/vda1." \
-            "/etc/fstab perdió la línea del sistema de archivos raíz, /dev/vda1."
+          found "The file /etc/fstab lost the line of the root file system, /dev/vda1." \
+            "El archivo /etc/fstab perdió la línea del sistema de archivos raíz, /dev/vda1."
   forwarding:
     en: Set the kernel parameter `net.ipv4.ip_forward` to 1.
     es: Pon el parámetro del kernel `net.ipv4.ip_forward` en 1.
@@ -37,7 +37,7 @@ goals:
           found "On <node>, sysctl gives %s for net.ipv4.ip_forward, not 1." \
             "En <node>, sysctl da %s para net.ipv4.ip_forward, no 1." "$seen"
         ssh <node> 'sysctl -w net.ipv4.ip_forward=0; sysctl --system' ||
-          found "sysctl --system says %s." "sysctl --system dice %s."
+          found "The command sysctl --system says %s." "El comando sysctl --system dice %s."
         on ||
           found "It is 1 now, but $seen after a reboot, which reads /etc/sysctl.d/*.conf." \
             "Ahora vale 1, pero $seen tras un reinicio, que lee /etc/sysctl.d/*.conf."
@@ -56,7 +56,7 @@ goals:
           found "On <node>, sysctl gives %s for nf_conntrack_max, not <max>." \
             "En <node>, sysctl da %s para nf_conntrack_max, no <max>." "$seen"
         ssh <node> 'sysctl -w net.netfilter.nf_conntrack_max=65536; sysctl --system' ||
-          found "sysctl --system says %s." "sysctl --system dice %s."
+          found "The command sysctl --system says %s." "El comando sysctl --system dice %s."
         on ||
           found "It is <max> now, but not after a reboot, which reads /etc/sysctl.d/*.conf." \
             "Ahora vale <max>, pero no tras un reinicio, que lee /etc/sysctl.d/*.conf."

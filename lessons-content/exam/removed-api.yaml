@@ -54,7 +54,7 @@ goals:
         - succeeds: |
             [ -e /opt/<file>.yaml ] || missing /opt/<file>.yaml
             grep -qE '^[^#]*batch/v1\b' /opt/<file>.yaml ||
-              found "/opt/<file>.yaml has %s, not batch/v1." "/opt/<file>.yaml tiene %s, no batch/v1." "$(grep batch/ /opt/<file>.yaml)"
+              found "The file /opt/<file>.yaml has %s, not batch/v1." "El archivo /opt/<file>.yaml tiene %s, no batch/v1." "$(grep batch/ /opt/<file>.yaml)"
   ingress:
     en: The Ingress exists, with the same host, path and backend, and the path type Prefix.
     es: El Ingress debe existir, con el mismo host, ruta y backend, y el tipo de ruta Prefix.

@@ -22,7 +22,7 @@ goals:
     check:
       succeeds: |
         kubectl -n default get configmaps > /tmp/maps ||
-          found "kubectl says %s." "kubectl dice %s."
+          found "The command kubectl says %s." "El comando kubectl dice %s."
         grep -q <lost> /tmp/maps ||
           found "The API server does not serve the data of the snapshot: the ConfigMap <lost> is missing." \
             "El API server no sirve los datos del snapshot: falta el ConfigMap <lost>."

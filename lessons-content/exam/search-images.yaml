@@ -41,10 +41,10 @@ goals:
             owners() { echo "$images" | jq -r --argjson init $1 '.[] | select(.image == "nginx:<old>" and .init == $init).owner'; }
             seen=$(owners null)
             [ -z "$seen" ] ||
-              found "nginx:<old> is still in a container of %s." "nginx:<old> sigue en un contenedor de %s." "$seen"
+              found "The image nginx:<old> is still in a container of %s." "La imagen nginx:<old> sigue en un contenedor de %s." "$seen"
             seen=$(owners true)
             [ -z "$seen" ] ||
-              found "nginx:<old> is still in an init container of %s." "nginx:<old> sigue en un init container de %s." "$seen"
+              found "The image nginx:<old> is still in an init container of %s." "La imagen nginx:<old> sigue en un init container de %s." "$seen"
             counts=$(echo "$images" | jq 'map(.image) | group_by(.) | map({(.[0]): length}) | add')
             echo "$counts" | jq -e '. == {"nginx:1.27": 19, "nginx:<old>-alpine": 1, "redis:7.4": 15}' ||
               found "The images are now %s, not 19 nginx:1.27, 1 nginx:<old>-alpine, 15 redis:7.4." \

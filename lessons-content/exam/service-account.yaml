@@ -37,8 +37,8 @@ goals:
       and:
         - succeeds: |
             kubectl -n <ns> exec deployment/<other> -- test ! -e /var/run/secrets/kubernetes.io/serviceaccount/token ||
-              found "The running pod of deployment/<other> still has a token in /var/run/secrets/kubernetes.io/serviceaccount." \
-                "El pod en marcha de deployment/<other> todavía tiene un token en /var/run/secrets/kubernetes.io/serviceaccount."
+              found "The running pod of the Deployment <other> still has a token in /var/run/secrets/kubernetes.io/serviceaccount." \
+                "El pod en marcha del Deployment <other> todavía tiene un token en /var/run/secrets/kubernetes.io/serviceaccount."
 solutions:
   - |
     kubectl -n <ns> describe roles,rolebindings

@@ -30,8 +30,8 @@ goals:
         found "The kubelet v1.37.3 is installed on cp-1, but $running still runs: it was not restarted." \
           "El kubelet v1.37.3 está instalado en cp-1, pero sigue corriendo $running: no se reinició."
       kubectl get node cp-1 | grep -q SchedulingDisabled &&
-        found "cp-1 is still cordoned." \
-          "cp-1 sigue con cordon."
+        found "The node cp-1 is still cordoned." \
+          "El nodo cp-1 sigue con cordon."
 solutions:
   - |
     ssh cp-1

@@ -34,8 +34,8 @@ goals:
         echo "$seen" | grep -qx v1.37.3 ||
           found "On <node>, kubeadm version gives %s, not v1.37.3." "En <node>, kubeadm version da %s, no v1.37.3." "$seen"
         ssh <node> ls /etc/kubernetes/tmp | grep -q kubeadm-kubelet-config ||
-          found "kubeadm is new, but kubeadm upgrade node has not run on <node>." \
-            "kubeadm es nuevo, pero no se ejecutó kubeadm upgrade node en <node>."
+          found "The command kubeadm is new, but kubeadm upgrade node has not run on <node>." \
+            "El comando kubeadm es nuevo, pero no se ejecutó kubeadm upgrade node en <node>."
   drained:
     en: Evict its pods. The Deployment `<app>` must be Ready afterwards.
     es: Desaloja sus pods. Después, el Deployment `<app>` debe estar listo.
@@ -60,8 +60,8 @@ goals:
         found "The kubelet v1.37.3 is installed on <node>, but $running still runs: it was not restarted." \
           "El kubelet v1.37.3 está instalado en <node>, pero sigue corriendo $running: no se reinició."
       kubectl get node <node> | grep -q SchedulingDisabled &&
-        found "<node> is still cordoned." \
-          "<node> sigue con cordon."
+        found "The node <node> is still cordoned." \
+          "El nodo <node> sigue con cordon."
 solutions:
   - |
     ssh <node>

@@ -19,8 +19,8 @@ goals:
       and:
         - succeeds: |
             [ "$(kubectl get csr <user> -o jsonpath='{.spec.request}' | base64 -d)" = "$(cat /opt/<user>.csr)" ] ||
-              found "spec.request of csr/<user> is not the content of /opt/<user>.csr." \
-                "spec.request de csr/<user> no es el contenido de /opt/<user>.csr."
+              found "The field request of the CertificateSigningRequest <user> is not the content of /opt/<user>.csr." \
+                "El campo request del CertificateSigningRequest <user> no es el contenido de /opt/<user>.csr."
   approved:
     en: Approve it.
     es: Apruébalo.
@@ -32,12 +32,12 @@ goals:
       succeeds: |
         seen=$(cat /opt/<user>.crt) || missing /opt/<user>.crt
         issued=$(kubectl get csr <user> -o jsonpath='{.status.certificate}' | base64 -d) && [ -n "$issued" ] ||
-          found "No certificate was issued for csr/<user>." "No se emitió ningún certificado para csr/<user>."
+          found "No certificate was issued for the CertificateSigningRequest <user>." "No se emitió ningún certificado para el CertificateSigningRequest <user>."
         [[ $seen != LS0t* ]] ||
-          found "/opt/<user>.crt is still in base64, not PEM." "/opt/<user>.crt sigue en base64, no en PEM."
+          found "The file /opt/<user>.crt is still in base64, not PEM." "El archivo /opt/<user>.crt sigue en base64, no en PEM."
         [ "$issued" = "$seen" ] ||
-          found "/opt/<user>.crt is not the issued certificate: it says %s." \
-            "/opt/<user>.crt no es el certificado emitido: dice %s." "$seen"
+          found "The file /opt/<user>.crt is not the issued certificate: it says %s." \
+            "El archivo /opt/<user>.crt no es el certificado emitido: dice %s." "$seen"
 solutions:
   - |
     kubectl apply -f - <<EOF

@@ -21,7 +21,7 @@ goals:
     check:
       succeeds: |
         now=$(kubectl get deployment <app> -o jsonpath='{..image} {.spec.replicas}')
-        [ "${now##*/}" = 'nginx:<tag> <count>' ] || found 'Its image and its replicas are %s.' 'Su imagen y sus réplicas son %s.' "$now"
+        [ "${now##*/}" = 'nginx:<tag> <count>' ] || found 'The image and the replicas of the Deployment are %s.' 'La imagen y las réplicas del Deployment son %s.' "$now"
 hints:
   - en: A conflict means that the object was written after you read it. Compare the file with the cluster.
     es: Un conflicto indica que alguien escribió el objeto después de que lo leyeras. Compara el archivo con el clúster.

@@ -19,8 +19,8 @@ goals:
     es: Que exista `<app>` y `<user>` pueda crear Deployments, no borrarlos.
     check:
       succeeds: |
-        kubectl auth can-i create deployments --as=<user> > /dev/null || found '<user> may not create Deployments.' '<user> no puede crear Deployments.'
-        ! kubectl auth can-i delete deployments --as=<user> > /dev/null || found '<user> may also delete Deployments.' '<user> también puede borrar Deployments.'
+        kubectl auth can-i create deployments --as=<user> > /dev/null || found 'The user <user> may not create Deployments.' 'El usuario <user> no puede crear Deployments.'
+        ! kubectl auth can-i delete deployments --as=<user> > /dev/null || found 'The user <user> may also delete Deployments.' 'El usuario <user> también puede borrar Deployments.'
         kubectl get deployment <app> > /dev/null 2>&1 || found 'There is no Deployment <app>.' 'No existe el Deployment <app>.'
 hints:
   - en: "`Forbidden` comes from authorization, and `invalid` from validation. You see only the first gate that refuses."

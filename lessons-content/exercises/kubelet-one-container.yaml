@@ -19,9 +19,9 @@ goals:
       and:
         - succeeds: |
             restarts() { kubectl get pod $1 -o jsonpath='{..restartCount}'; }
-            [ "$(restarts <app>)" != 0 ] || found '<app> has not restarted.' '<app> no se ha reiniciado.'
-            [ "$(restarts <other>)" = 0 ] || found '<other> has restarted too.' '<other> también se ha reiniciado.'
-            ! kubectl get events | grep -q 'SandboxChanged.*pod/<app> ' || found '<app> has a new sandbox.' '<app> tiene un sandbox nuevo.'
+            [ "$(restarts <app>)" != 0 ] || found 'The container of <app> has not restarted.' 'El contenedor de <app> no se ha reiniciado.'
+            [ "$(restarts <other>)" = 0 ] || found 'The container of <other> has restarted too.' 'El contenedor de <other> también se ha reiniciado.'
+            ! kubectl get events | grep -q 'SandboxChanged.*pod/<app> ' || found 'The pod <app> has a new sandbox.' 'El pod <app> tiene un sandbox nuevo.'
 hints:
   - en: The sandbox holds the address, and the kubelet replaces a container that has stopped.
     es: La dirección es del sandbox, y el kubelet reemplaza un contenedor que se ha detenido.

@@ -72,7 +72,7 @@ goals:
       - succeeds: |
           try() { kubectl run webhook-disallow -n $1 --image=nginx --dry-run=server 2>&1; }
           try lab | grep -q 'already exists' || found 'The API server still asks guard about the pods of lab.' 'El API server aún consulta a guard por los pods de lab.'
-          try default | grep -q 'denied the request' || found 'guard does not refuse the pod in default.' 'guard no rechaza el pod en default.'
+          try default | grep -q 'denied the request' || found 'The webhook guard does not refuse the pod in default.' 'El webhook guard no rechaza el pod en default.'
     stableFor: 0s
 solutions:
   - - "kubectl scale deployment guard -n guard --replicas=1"

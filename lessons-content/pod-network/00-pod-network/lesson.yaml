@@ -81,7 +81,7 @@ goals:
       - &page { reach: { from: pod/visitor, to: "http://web/", status: 200 } }
       - succeeds: |
           ssh node-1 crictl pods --name visitor --state ready -o json | grep -q '"attempt": [1-9]' ||
-            found 'This is a new pod, in its first sandbox.' 'Este es un pod nuevo, en su primer sandbox.'
+            found 'The pod is a new one, in its first sandbox.' 'El pod es nuevo, y está en su primer sandbox.'
     stableFor: 2s
   # 10.244.1.1 is the bridge of node-1, and 192.168.56.1 the gateway.
   lost:
@@ -89,7 +89,7 @@ goals:
     and:
       - succeeds: |
           ssh node-2 ip route get 10.244.1.254 | grep -q 'via 192.168.56.1 ' ||
-            found 'node-2 still has a route for 10.244.1.0/24.' 'node-2 aún tiene una ruta para 10.244.1.0/24.'
+            found 'The node node-2 still has a route for 10.244.1.0/24.' 'El nodo node-2 aún tiene una ruta para 10.244.1.0/24.'
       - succeeds: |
           kubectl exec visitor -- ping -c 1 -W 1 10.244.1.1 >/dev/null 2>&1 &&
             ssh node-1 ip route get 10.244.2.254 | grep -q 192.168.56.22 &&
@@ -102,7 +102,7 @@ goals:
       - *page
       - succeeds: |
           ssh node-2 ip route get 10.244.1.254 | grep -q 'via 192.168.56.[12][0-9]' ||
-            found 'node-2 has no route for all of 10.244.1.0/24.' 'node-2 no tiene una ruta para todo 10.244.1.0/24.'
+            found 'The node node-2 has no route for all of 10.244.1.0/24.' 'El nodo node-2 no tiene una ruta para todo 10.244.1.0/24.'
     stableFor: 2s
   nameless:
     log: { pods: default/visitor, has: ok, within: 2s }
