@@ -23,11 +23,6 @@ const spanish = [
   `${root}docs/AUTHORING.es.md`,
 ];
 
-/** Dictionaries that had an unwanted word before this test read them. Remove an entry when its sentence is reworded. */
-const TO_REWORD: Readonly<Record<string, string>> = {
-  'src/lessons/goals/words-es.ts': 'pod estático',
-};
-
 /** Matches whole words; `\b` would treat ñ and accented letters as word boundaries. */
 const word = (stems: string) => new RegExp(`(?<!\\p{L})(${stems})(?!\\p{L})`, 'giu');
 
@@ -48,9 +43,7 @@ function matchesIn(files: readonly string[], unwanted: RegExp, part = (text: str
     part(readFileSync(file, 'utf8'))
       .split('\n')
       .flatMap((line, index) =>
-        [...line.matchAll(unwanted)]
-          .filter(([found]) => TO_REWORD[relative(root, file)] !== found)
-          .map(([found]) => `${relative(root, file)}:${index + 1}: ${found}`),
+        [...line.matchAll(unwanted)].map(([found]) => `${relative(root, file)}:${index + 1}: ${found}`),
       ),
   );
 }

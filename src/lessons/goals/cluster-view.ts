@@ -95,6 +95,12 @@ export function kindAndName({ kind, metadata }: KubeObject): string {
   return `${kind.toLowerCase()}/${metadata.name}`;
 }
 
+/** `deployment/shop/web` → `deployment/web` */
+export function shortTarget(target: string): string {
+  const { kind, name } = partsOfTarget(target);
+  return `${kind}/${name}`;
+}
+
 export function isCordoned(node: KubeObject): boolean {
   return at(node, 'spec', 'unschedulable') === true;
 }

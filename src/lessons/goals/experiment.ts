@@ -8,8 +8,8 @@ import { unseenCopyOf } from '../start/unseen.ts';
 import { podsOwnedBy, viewOf } from './cluster-view.ts';
 import { lack } from './lack.ts';
 import { lastChange } from './last-change.ts';
+import { nameOfTarget } from './names.ts';
 import { unmetPattern } from './object-goals.ts';
-import { shortTarget } from './pod-goals.ts';
 import { unmetScript } from './request-goals.ts';
 
 type Experiment = PredicateOf<'experiment'>;
@@ -32,7 +32,7 @@ export async function unmetExperiment(world: World, experiment: Experiment): Pro
   // During a rollout, the old pods do not have the learner's change.
   const unready = unmetPattern(cluster, { kind: 'like', target, pattern: {}, ready: true });
   const [pod] = podsOwnedBy(cluster, target);
-  if (unready || !pod) return unready ?? lack((words) => words.notReady(shortTarget(target)));
+  if (unready || !pod) return unready ?? lack((words) => words.notReady(nameOfTarget(target)));
   const [last, change] = [outcomes.get(experiment), lastChange(world)];
   if (last && last.change === change && last.pod === pod.metadata.uid) return last.lacking;
   const copy = unseenCopyOf(world);

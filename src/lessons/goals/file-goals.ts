@@ -1,18 +1,18 @@
 /** Checks the goals about files: answers, settings and manifests. */
 import { fileOn } from '../../sim/cluster/observe/machines.ts';
-import { partsOfTarget } from '../../sim/cluster/observe/objects.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { encodeBase64 } from '../../sim/lib/base64.ts';
 import { baseName, normalPath } from '../../sim/lib/paths.ts';
 import type { PredicateOf } from '../format/task/goal.ts';
 import type { Lack } from '../format/task/predicate-result.ts';
+import { absence } from './absence.ts';
 import { isTarget, viewOf } from './cluster-view.ts';
 import { explainAnswer, explainMissingFile } from './explanations/files.ts';
 import { explainMismatch } from './explanations/mismatch.ts';
-import { excerpt, explain, joined, lack, nothing, plainText, type Sentence } from './lack.ts';
+import { excerpt, explain, lack, nothing, plainText, type Sentence } from './lack.ts';
 import { isApplied, readManifest } from './manifest-file.ts';
 import { mismatchWords } from './mismatch-sentences.ts';
-import { absence } from './object-goals.ts';
+import { named, nameOfTarget, titleOf } from './names.ts';
 import { isLike, mismatchOf } from './object-pattern.ts';
 import { isSameQuantity, shortImage } from './spellings.ts';
 import type { Words } from './words-en.ts';
@@ -98,35 +98,31 @@ export function unmetManifest(world: World, predicate: PredicateOf<'manifest'>):
   // Of two documents for one object, the last one wins.
   const file = all.findLast(({ object }) => isTarget(object, target));
   if (file === undefined) {
-    const others = all.map(({ object: { kind, metadata } }) =>
-      [kind.toLowerCase(), metadata.namespace, metadata.name].filter(Boolean).join('/'),
-    );
-    const { kind, name: wanted } = partsOfTarget(target);
-    const ofKind = others.filter((other) => other.startsWith(`${kind}/`));
-    const closest = ofKind.find((other) => other.endsWith(`/${wanted}`)) ?? ofKind[0] ?? others[0];
-    return lack(nothing, (words) => words.notInFile(name, target, closest));
+    const wanted = nameOfTarget(target, cluster);
+    const others = all.map(({ object }) => titleOf(object));
+    const ofKind = others.filter(({ kind }) => kind === wanted.kind);
+    const closest = ofKind.find((other) => other.name === wanted.name) ?? ofKind[0] ?? others[0];
+    return lack(nothing, (words) => words.notInFile(name, wanted, closest));
   }
   const mismatch = mismatchOf(file.object, pattern, cluster);
   const live = cluster.named(target);
   if (mismatch) {
-    const [found, compared] = mismatchWords(name, mismatch);
+    const [found, compared] = mismatchWords(named('file', name), mismatch);
     // Some mismatches have no sentence. The goal would then stay open beside a repaired cluster, and give no reason.
     const fallback: Sentence =
       applied && live && isLike(live, pattern, cluster) ? (words) => words.onlyInCluster(name) : nothing;
     const orFallback = (sentence: Sentence) => (words: Words) => sentence(words) || fallback(words);
-    return explain(lack(nothing, orFallback(found), compared && orFallback(compared)), explainMismatch(name, mismatch));
+    return explain(
+      lack(nothing, orFallback(found), compared && orFallback(compared)),
+      explainMismatch(named('file', name), mismatch),
+    );
   }
   const left = leftOver(name, content, lacks);
   if (left || !applied) return left;
   const notApplied: Sentence = (words) => words.notApplied(name);
   if (live === undefined) {
     const missing = absence(cluster, target);
-    return missing.found
-      ? missing
-      : lack(
-          nothing,
-          joined(notApplied, (words) => words.absent(target)),
-        );
+    return missing.found ? missing : lack(nothing, notApplied);
   }
   return isApplied(file, live, cluster) && isLike(live, pattern, cluster) ? undefined : lack(nothing, notApplied);
 }

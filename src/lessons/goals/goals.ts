@@ -18,6 +18,7 @@ import { unmetAnswer, unmetFile, unmetManifest } from './file-goals.ts';
 import { checkGoal, type GoalResult } from './goal-check.ts';
 import { explain, lack, localized, resultOf } from './lack.ts';
 import { unmetContainers, unmetLog, unmetNodes, unmetProcess, unmetReservations, unmetRoom } from './machine-goals.ts';
+import { nameOfTarget } from './names.ts';
 import { unmetExistence, unmetField, unmetPattern, unmetRelease, unmetSet } from './object-goals.ts';
 import { unmetEndpoints, unmetPods } from './pod-goals.ts';
 import { canI, unmetGet, unmetReach, unmetScript, unmetShare, unmetWrite } from './request-goals.ts';
@@ -123,7 +124,7 @@ export async function violation(world: World, forbidden: Forbidden): Promise<Loc
   const { state } = world.kernel;
   if (forbidden.kind === 'deleted') {
     const { target } = forbidden;
-    return objectNamed(state, target) ? undefined : localized((words) => words.gone(target));
+    return objectNamed(state, target) ? undefined : localized((words) => words.gone(nameOfTarget(target)));
   }
   if (forbidden.kind === 'orphans') return orphanAmong(objectsOf(state, 'pods', forbidden.namespace));
   return (await canI(createGateway(world.fork()), forbidden)) === true ? tooMuchAccess(forbidden) : undefined;

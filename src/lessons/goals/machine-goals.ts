@@ -6,7 +6,7 @@ import type { PredicateOf } from '../format/task/goal.ts';
 import type { Lack } from '../format/task/predicate-result.ts';
 import { type ClusterView, podsIn, viewOf } from './cluster-view.ts';
 import { explainUnready } from './explanations/readiness.ts';
-import { excerpt, explain, joined, lack, nothing, type Sentence } from './lack.ts';
+import { excerpt, explain, lack, nothing, type Sentence } from './lack.ts';
 import { firstTrouble } from './pod-goals.ts';
 
 export function unmetNodes(cluster: ClusterView, { count }: PredicateOf<'nodesReady'>): Lack | undefined {
@@ -18,7 +18,7 @@ export function unmetNodes(cluster: ClusterView, { count }: PredicateOf<'nodesRe
     down.length === 0 ? words.nodeCount(nodes.length, count) : words.nodesReady(ready, nodes.length);
   const lacking = lack(
     symptom,
-    down.length > 0 ? joined(symptom, (words) => words.nodesDown(excerpt(down.join(', ')))) : undefined,
+    down.length > 0 ? (words) => words.nodesDown(down.length, excerpt(down.join(', '))) : undefined,
   );
   return explain(lacking, nodes.map((node) => explainUnready(cluster, node)).find(Boolean));
 }
@@ -83,7 +83,7 @@ export function missingLine(
     );
   if (isRunning) return lack((words) => words.emptyLog(name));
   const own = podsIn(cluster, namespace).filter(({ metadata }) => metadata.name.startsWith(prefix));
-  return lack((words) => words.noContainer(name), firstTrouble(own));
+  return lack((words) => words.containers(0, 1, name), firstTrouble(own));
 }
 
 function containersOf({ kernel }: World, pods: string) {

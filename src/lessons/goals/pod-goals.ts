@@ -5,19 +5,14 @@ import type { Pod } from '../../sim/k8s/api/types.ts';
 import { at, objects, record, text, texts } from '../../sim/lib/fields.ts';
 import type { PredicateOf } from '../format/task/goal.ts';
 import type { Lack } from '../format/task/predicate-result.ts';
-import { belongsTo, type ClusterView, ownersOf, podsIn, selectedPods } from './cluster-view.ts';
-import { explainAbsence } from './explanations/objects.ts';
+import { absence } from './absence.ts';
+import { belongsTo, type ClusterView, ownersOf, podsIn, podsOwnedBy, selectedPods } from './cluster-view.ts';
 import { explainPods } from './explanations/readiness.ts';
-import { explain, joined, lack, nothing, plainText, type Sentence } from './lack.ts';
+import { explain, lack, nothing, plainText, type Sentence } from './lack.ts';
+import { type Named, named, nameOf, nameOfTarget } from './names.ts';
 import { portOfContainers, shortImage, urlPath, withoutRegistry } from './spellings.ts';
 
 type Container = Pod['spec']['containers'][number];
-
-/** `deployment/shop/web` → `deployment/web` */
-export function shortTarget(target: string): string {
-  const { kind, name } = partsOfTarget(target);
-  return `${kind}/${name}`;
-}
 
 export function unmetPods(cluster: ClusterView, predicate: PredicateOf<'podsReady'>): Lack | undefined {
   const { namespace, selector, count, nodes: spread = 0, owned = false, of, runs = '', probe } = predicate;
@@ -30,13 +25,9 @@ export function unmetPods(cluster: ClusterView, predicate: PredicateOf<'podsRead
     const isTotal = selected.length === count || owners.some((owner) => at(owner, 'spec', 'replicas') === count);
     const symptom: Sentence = (words) =>
       words[isTotal ? 'podsReady' : 'readyCount'](ready, count, ownerName(predicate));
-    if (selected.length === 0 && of !== undefined && at(owners[0], 'spec', 'replicas') === 0)
-      return lack(symptom, (words) => words.scaledToZero(partsOfTarget(of).name));
-    if (selected.length === 0) return lack(symptom, whereElse(cluster, namespace, selector, owners[0]));
-    return explain(
-      lack(symptom, joined(symptom, firstTrouble(selected) ?? ((words) => words.noMorePods))),
-      explainPods(cluster, selected),
-    );
+    if (selected.length === 0)
+      return lack(symptom, of === undefined ? whereElse(cluster, namespace, selector) : whyNone(cluster, of, selector));
+    return explain(lack(symptom, firstTrouble(selected)), explainPods(cluster, selected));
   }
   /** Keeps the pods that pass. @returns a pod that does not pass, if too few are left */
   const offender = (passes: (pod: Pod) => boolean) => {
@@ -47,7 +38,7 @@ export function unmetPods(cluster: ClusterView, predicate: PredicateOf<'podsRead
   if (offender(({ metadata }) => !owned || (metadata.ownerReferences ?? []).length > 0))
     return lack((words) => words.unowned);
   const stranger = of === undefined ? undefined : offender((pod) => belongsTo(cluster, pod, of));
-  if (stranger) return lack((words) => words.stranger(stranger.metadata.name, shortTarget(of ?? '')));
+  if (stranger) return lack((words) => words.stranger(nameOf(stranger), localName(of ?? '')));
   // During a rollout the Ready pods are the old ones, and the learner's change is in a pod that is not Ready.
   const coming = selected.find((pod) => !isTrue(pod, 'Ready') && !isOver(pod));
   const runsProgram = ({ spec }: Pod) => spec.containers.some((container) => isRunning(container, runs));
@@ -69,23 +60,40 @@ function ownerName({ of, selector }: PredicateOf<'podsReady'>): string | undefin
     : partsOfTarget(of).name;
 }
 
-/**
- * For a selector that finds no pod: the namespace in which it would, or the label that a pod has instead.
- * @returns undefined if the workload exists and no label is to blame, because its pods are then only still to come
- */
-function whereElse(cluster: ClusterView, namespace: string, selector: string, workload: unknown): Sentence | undefined {
+/** A goal with `of` speaks of its workload, and of labels only if the workload's pods have others. Undefined if the pods are still to come. */
+function whyNone(cluster: ClusterView, of: string, selector: string): Sentence | undefined {
+  const workload = cluster.named(of);
+  if (workload === undefined) {
+    const { detail, found = detail } = absence(cluster, of);
+    return (words) => words.ofLanguage(found.en, found.es);
+  }
+  if (at(workload, 'spec', 'replicas') === 0) return (words) => words.asksFor(nameOf(workload), 0);
+  const [own] = podsOwnedBy(cluster, of);
+  return own && (otherLabel(own, selector) ?? ((words) => words.noPods(selector, nameOfTarget(of).namespace)));
+}
+
+/** For a selector that finds no pod: the namespace in which it would, or the label that a pod has instead. */
+function whereElse(cluster: ClusterView, namespace: string, selector: string): Sentence {
   const other = selector === '' ? undefined : selectedPods(cluster, undefined, selector)[0]?.metadata.namespace;
   if (other !== undefined) return (words) => words.podsElsewhere(namespace, selector, other);
-  const pods = podsIn(cluster, namespace).map(({ metadata }) => metadata);
-  if (pods.length === 0) return (words) => words.emptyNamespace(namespace);
+  const [pods, said] = [podsIn(cluster, namespace), namespace === 'default' ? undefined : namespace];
+  if (pods.length === 0) return (words) => words.emptyNamespace(said);
+  const [, value = ''] = selector.split(/[=,]+/);
+  const near = pods.find(({ metadata }) => value !== '' && metadata.name.startsWith(value));
+  return (near && otherLabel(near, selector)) ?? ((words) => words.noPods(selector, said));
+}
+
+/** The label that the pod has in place of the selector's first one, with its key or its value. */
+function otherLabel(pod: Pod, selector: string): Sentence | undefined {
   const [key = '', value = ''] = selector.split(/[=,]+/);
-  const near = pods.find(({ name, labels }) => value !== '' && name.startsWith(value) && labels?.[key] !== value);
-  const label = Object.entries(near?.labels ?? {}).find(([name, each]) => name === key || each === value);
-  if (workload !== undefined && !near) return undefined;
-  return joined(
-    (words) => words.noPods(namespace, selector),
-    near && label && ((words) => words.labelled(near.name, label.join('='))),
-  );
+  const { labels = {} } = pod.metadata;
+  const label = Object.entries(labels).find(([name, each]) => name === key || each === value);
+  if (label === undefined || labels[key] === value) return undefined;
+  return (words) => words.labelled(nameOf(pod), label.join('='), `${key}=${value}`);
+}
+
+function localName(target: string): Named {
+  return { ...nameOfTarget(target), namespace: undefined };
 }
 
 /** Describes a pod that is not Ready, one that has not ended if possible; undefined if all are Ready. */
@@ -96,8 +104,8 @@ export function firstTrouble(pods: readonly Pod[]): Sentence | undefined {
 }
 
 export function podTrouble(pod: Pod): Sentence {
-  const [{ name }, { status }] = [pod.metadata, summarizePod(pod)];
-  return (words) => (status === 'Running' ? words.runsUnready(name) : words.podStatus(name, status));
+  const [name, { status }] = [nameOf(pod), summarizePod(pod)];
+  return (words) => (status === 'Running' ? words.runsUnready(name) : words.status(name, status));
 }
 
 /** The command line of a container. The image stands for its own program, unless the arguments name another one. */
@@ -110,8 +118,9 @@ function isRunning(container: Container, wanted: string): boolean {
   return programOf(container).includes(wanted) || programOf(container, shortImage).includes(withoutRegistry(wanted));
 }
 
-function wrongProgram({ metadata: { name }, spec }: Pod, wanted: string): Lack {
-  const seen = plainText(spec.containers.map((container) => programOf(container)).join(', '));
+function wrongProgram(pod: Pod, wanted: string): Lack {
+  const name = nameOf(pod);
+  const seen = plainText(pod.spec.containers.map((container) => programOf(container)).join(', '));
   if (seen === undefined) return lack((words) => words.otherProgram);
   return lack(
     (words) => words.otherProgram,
@@ -137,16 +146,14 @@ function hasProbe(container: Container, wanted: string): boolean {
 function unreadyWithProbe(pod: Pod): Lack {
   const [probe = ''] = pod.spec.containers.flatMap((container) => probeText(container) ?? []);
   const seen = plainText(probe);
-  return lack(
-    (words) => words.otherProbe,
-    joined(podTrouble(pod), seen === undefined ? undefined : (words) => words.probes(seen)),
-  );
+  const isProbed = seen !== undefined && summarizePod(pod).status === 'Running';
+  return lack((words) => words.otherProbe, isProbed ? (words) => words.probeFails(nameOf(pod), seen) : podTrouble(pod));
 }
 
-function wrongProbe({ metadata, spec }: Pod, wanted: string | undefined): Lack {
-  const [probe] = spec.containers.flatMap((container) => probeText(container) ?? []);
+function wrongProbe(pod: Pod, wanted: string | undefined): Lack {
+  const [probe] = pod.spec.containers.flatMap((container) => probeText(container) ?? []);
   const symptom: Sentence = (words) => words.otherProbe;
-  if (probe === undefined) return lack(symptom, (words) => words.noProbe(metadata.name));
+  if (probe === undefined) return lack(symptom, (words) => words.noProbe(nameOf(pod)));
   const seen = plainText(probe);
   if (seen === undefined) return lack(symptom);
   return lack(
@@ -157,16 +164,12 @@ function wrongProbe({ metadata, spec }: Pod, wanted: string | undefined): Lack {
 }
 
 export function unmetEndpoints(cluster: ClusterView, { target, of }: PredicateOf<'endpoints'>): Lack | undefined {
-  if (cluster.named(target) === undefined)
-    return explain(
-      lack((words) => words.absent(target)),
-      explainAbsence(cluster, target),
-    );
+  if (cluster.named(target) === undefined) return absence(cluster, target);
   const { namespace, name } = partsOfTarget(target);
   const endpoints = readyEndpoints(cluster, namespace, name);
   if (endpoints.length === 0)
     return explain(
-      lack(nothing, (words) => words.noEndpoints(shortTarget(target))),
+      lack(nothing, (words) => words.noEndpoints(localName(target))),
       explainNoEndpoints(cluster, target),
     );
   const stranger = endpoints.find((endpoint) => {
@@ -175,15 +178,15 @@ export function unmetEndpoints(cluster: ClusterView, { target, of }: PredicateOf
   });
   if (stranger === undefined) {
     const label = labelOutsideTemplates(cluster, target, of);
-    return label === undefined ? undefined : lack(nothing, (words) => words.onlyThesePods(shortTarget(target), label));
+    return label === undefined ? undefined : lack(nothing, (words) => words.onlyThesePods(localName(target), label));
   }
   const who = text(stranger, 'targetRef', 'name') || texts(stranger, 'addresses').join(', ');
-  return lack(nothing, (words) => words.strangerServes(who, of.map(shortTarget).join(words.or)));
+  return lack(nothing, (words) => words.strangerServes(who, of.map(localName)));
 }
 
 function explainNoEndpoints(cluster: ClusterView, target: string): Sentence | undefined {
-  const [what, selector] = [shortTarget(target), selectorText(cluster.named(target))];
-  if (selector === '') return (words) => words.fieldAbsent(what, 'selector');
+  const [what, selector] = [localName(target), selectorText(cluster.named(target))];
+  if (selector === '') return (words) => words.fieldAbsent(what, words.field('selector'));
   const selected = selectedPods(cluster, partsOfTarget(target).namespace, selector);
   return selected.length === 0 ? (words) => words.selectsNothing(what, selector) : explainPods(cluster, selected);
 }
@@ -216,20 +219,30 @@ function readyEndpoints(cluster: ClusterView, namespace: string, service: string
     .filter((endpoint) => at(endpoint, 'conditions', 'ready') !== false);
 }
 
-/** For a request that got no answer: where it stops at the Service of this URL. Undefined if the URL names no Service. */
-export function serviceTrouble(cluster: ClusterView, url: string, own: string): Sentence | undefined {
+/**
+ * For a request that got no answer: where it stops at the Service of this URL. Undefined if the URL names no Service.
+ * @param own         the sender's namespace
+ * @param isResolved  false if DNS did not know the name, so the request cannot have come to a Service that exists
+ */
+export function serviceTrouble(
+  cluster: ClusterView,
+  url: string,
+  own: string,
+  isResolved = true,
+): Sentence | undefined {
   const [, name, namespace = own, port = '80'] =
     /^http:\/\/([a-z][\w-]*)(?:\.([\w-]+)(?:\.svc[\w.]*)?)?(?::(\d+))?(?:\/|$)/.exec(url) ?? [];
   if (name === undefined || cluster.named(`namespace/${namespace}`) === undefined) return undefined;
-  const [target, what] = [`service/${namespace}/${name}`, `service/${name}`];
+  const [target, what] = [`service/${namespace}/${name}`, named('service', name)];
   const service = cluster.named(target);
   if (service === undefined) {
     const other = cluster.all('services').find(({ metadata }) => metadata.name === name)?.metadata.namespace;
     if (cluster.named(`node/${name}`)) return undefined;
-    return (words) => (other === undefined ? words.absent(target) : words.elsewhere(target, other));
+    return (words) =>
+      other === undefined ? words.absent(nameOfTarget(target)) : words.elsewhere(nameOfTarget(target), other);
   }
   const selector = selectorText(service);
-  if (selector === '' || text(service, 'spec', 'clusterIP') === 'None') return undefined;
+  if (!isResolved || selector === '' || text(service, 'spec', 'clusterIP') === 'None') return undefined;
   const ports = objects(service, 'spec', 'ports');
   const used = ports.find((each) => text(each, 'port') === port);
   if (used === undefined)

@@ -10,11 +10,12 @@ import { SECOND } from '../../sim/lib/units.ts';
 import type { Access, PredicateOf } from '../format/task/goal.ts';
 import type { Lack, RequestOutcome } from '../format/task/predicate-result.ts';
 import { withinLimit } from '../start/time-limit.ts';
+import { absence } from './absence.ts';
 import { type ClusterView, isTarget, podsIn, viewOf } from './cluster-view.ts';
 import { type FetchResult, fetchUrl, type RequestOrigin } from './fetch-url.ts';
 import { missingFile } from './file-goals.ts';
 import { excerpt, explain, joined, lack, nothing, plainText, type Sentence } from './lack.ts';
-import { absence } from './object-goals.ts';
+import { type Named, named, nameOfTarget } from './names.ts';
 import { podTrouble, serviceTrouble } from './pod-goals.ts';
 import { groupsOf } from './rights.ts';
 import { scriptError, statedLack, statedMissingFile, withReports } from './script-error.ts';
@@ -47,12 +48,14 @@ function outcomeOf(answer: FetchResult, wantedStatus?: number): RequestOutcome {
 
 /** A goal may send several requests, so the explanation names this one. */
 function explainResponse({ from, to, status, says = '' }: PredicateOf<'reach'>, answer: FetchResult): Sentence {
-  const { namespace, name } = partsOfTarget(from);
-  const sender: Sentence = (words) => (from.startsWith('pod/') ? words.sender(name, namespace) : from);
-  if (status === 0) return (words) => words.stillReaches(sender(words), to);
+  if (status === 0) return (words) => words.stillReaches(senderOf(from), to);
   const outcome: Sentence = (words) =>
     answer.ok && answer.status === status ? words.pageSays(pageOf(answer.text), says) : failureWords(words, answer);
-  return (words) => `${from === 'laptop' ? '' : `${sender(words)} → `}${to}: ${outcome(words)}`;
+  return joined((words) => words.requests(senderOf(from), to), outcome);
+}
+
+function senderOf(from: string): Named {
+  return from.startsWith('pod/') ? nameOfTarget(from) : named('machine', from);
 }
 
 function pageOf(html: string): string {
@@ -67,10 +70,10 @@ function wrongResponse(
   if (status === 0 && !answer.ok) return undefined;
   const symptom: Sentence = (words) => failureWords(words, answer);
   if (!answer.ok) {
-    const hop = serviceTrouble(cluster, to, partsOfTarget(from).namespace);
-    return lack(symptom, undefined, hop && joined(symptom, hop));
+    const hop = serviceTrouble(cluster, to, partsOfTarget(from).namespace, answer.unresolved === undefined);
+    return lack(symptom, undefined, hop);
   }
-  if (status === 0) return lack(symptom, (words) => words.stillAnswers(answer.status));
+  if (status === 0) return lack(symptom, (words) => words.stillAnswers(senderOf(from), answer.status));
   if (answer.status !== status) return lack(symptom);
   return withoutAccents(answer.text).includes(withoutAccents(says)) ? undefined : otherPage(pageOf(answer.text), says);
 }
@@ -203,7 +206,10 @@ export async function unmetGet(gateway: Gateway, path: string): Promise<Lack | u
   if (answer.status < 400) return undefined;
   return explain(
     lack((words) => words.answered(answer.status)),
-    (words) => `kubectl get --raw ${path}: ${words.answered(answer.status)}`,
+    joined(
+      (words) => words.requests(senderOf('laptop'), path),
+      (words) => words.answered(answer.status),
+    ),
   );
 }
 

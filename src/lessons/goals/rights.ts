@@ -6,8 +6,8 @@ import type { Access, Grant, PredicateOf } from '../format/task/goal.ts';
 import type { Lack } from '../format/task/predicate-result.ts';
 import type { LocalizedText } from '../texts/localized-text.ts';
 import type { ClusterView } from './cluster-view.ts';
-import { titleOf } from './explanations/objects.ts';
 import { joined, lack, localized, type Sentence } from './lack.ts';
+import { type Named, named, nameOf, titleOf } from './names.ts';
 import type { Words } from './words-en.ts';
 
 /** One verb on one resource. An empty `namespace` or `name` stands for all, as `*` does in the other fields. */
@@ -24,7 +24,7 @@ const COMMON = [
 
 export function unmetRights(cluster: ClusterView, predicate: PredicateOf<'rights'>): Lack | undefined {
   const { as, groups, grants, isExact, about } = predicate;
-  const who = shortUser(as);
+  const who = subjectOf(as);
   const allowed = grants.flatMap(rightsOfGrant);
   const topics = about.map(resourceOf);
   const held = [...cluster.all('clusterrolebindings'), ...cluster.all('rolebindings')]
@@ -37,7 +37,7 @@ export function unmetRights(cluster: ClusterView, predicate: PredicateOf<'rights
       !allowed.some((each) => covers(each, right)),
   );
   if (extra) {
-    const binding = `${extra.binding.kind} ${extra.binding.metadata.name}`;
+    const binding = nameOf(extra.binding);
     return lack(
       (words) => words.moreRights(who),
       (words) => words.extraRight(who, described(words, extra.right), binding),
@@ -131,7 +131,7 @@ function described(words: Words, { verb, resource, name, namespace }: Right): st
 
 export function tooMuchAccess({ as, verb, resource, namespace }: Access): LocalizedText {
   const where = findKind(resource.split(/[/.]/)[0] ?? '')?.namespaced === false ? '' : namespace;
-  return localized((words) => words.tooMuch(shortUser(as), words.right(verb, resource, where)));
+  return localized((words) => words.tooMuch(subjectOf(as), words.right(verb, withoutGroup(resource), where)));
 }
 
 export function unmetAccess(isAllowed: boolean, wanted: PredicateOf<'canI'>): Lack | undefined {
@@ -139,7 +139,11 @@ export function unmetAccess(isAllowed: boolean, wanted: PredicateOf<'canI'>): La
   if (isAllowed === allowed) return undefined;
   return lack(
     (words) => (isAllowed ? words.may : words.mayNot),
-    (words) => (isAllowed ? words.hasRight : words.lacksRight)(shortUser(as), words.right(verb, resource, namespace)),
+    (words) =>
+      (isAllowed ? words.hasRight : words.lacksRight)(
+        subjectOf(as),
+        words.right(verb, withoutGroup(resource), namespace),
+      ),
   );
 }
 
@@ -156,26 +160,26 @@ export function explainDenial(cluster: ClusterView, { as, verb, resource, namesp
         .map((subject) => ({ binding, subject })),
     );
   return joined(
-    (words) => words.lacksRight(shortUser(as), words.right(verb, resource, namespace)),
+    (words) => words.lacksRight(subjectOf(as), words.right(verb, withoutGroup(resource), namespace)),
     (words) => {
       if (near) {
         const field = (key: string) => text(near.subject, key);
-        return words.bindsOther(
-          `${near.binding.kind} ${near.binding.metadata.name}`,
-          words.object(field('kind'), field('name'), field('namespace')),
-        );
+        return words.bindsOther(nameOf(near.binding), named(field('kind'), field('name'), field('namespace')));
       }
-      return own.length === 0
-        ? words.noBinding
-        : words.ownBindings(own.map((binding) => titleOf(words, binding)).join(', '));
+      return own.length === 0 ? words.noBinding : words.ownBindings(own.map(titleOf));
     },
   );
 }
 
-/** `system:serviceaccount:shop:robot` → `robot`. The name `default` alone would read as a namespace. */
-function shortUser(user: string): string {
-  const name = user.slice(user.lastIndexOf(':') + 1);
-  return name === 'default' ? 'serviceaccount/default' : name;
+/** `system:serviceaccount:shop:robot` is the ServiceAccount robot. */
+function subjectOf(user: string): Named {
+  if (!user.startsWith('system:serviceaccount:')) return named('User', user);
+  return named('ServiceAccount', user.slice(user.lastIndexOf(':') + 1));
+}
+
+/** `deployments.apps` → `deployments`. A URL stays whole. */
+function withoutGroup(resource: string): string {
+  return resourceOf(resource).resource;
 }
 
 /** The groups that authentication adds: for everyone, for a ServiceAccount, and for a bootstrap token of kubeadm. */

@@ -7,6 +7,7 @@ import { parseGoDuration } from '../../sim/lib/time/time.ts';
 import type { PredicateOf } from '../format/task/goal.ts';
 import type { Lack } from '../format/task/predicate-result.ts';
 import { excerpt, joined, lack, nothing, type Sentence } from './lack.ts';
+import type { Words } from './words-en.ts';
 
 const NONE = '<none>';
 
@@ -29,7 +30,7 @@ export function unmetSetting(world: World, predicate: PredicateOf<'setting'>): L
   if (next === undefined) return lack(nothing, (words) => words.wouldNotRestart(of));
   return isWanted(settingAt(next, name), predicate)
     ? undefined
-    : lack(nothing, (words) => words.lostAtRestart(of, name));
+    : lack(nothing, (words) => words.lostAtRestart(of, settingText(words, name)));
 }
 
 /** @param id  `MACHINE/PROGRAM`, or `MACHINE/UNIT` where a machine runs a program several times */
@@ -40,8 +41,15 @@ function running({ kernel: { state } }: World, id: string) {
 }
 
 function runsWith(process: string, name: string, value: string | undefined): Sentence {
-  if (value === undefined) return (words) => words.runsWithout(process, name);
-  return (words) => words.runsWith(process, name, excerpt(value, 70));
+  if (value === undefined) return (words) => words.runsWithout(process, settingText(words, name));
+  return (words) => words.runsWith(process, settingText(words, name, excerpt(value, 70)));
+}
+
+/** A flag reads as on the command line, and a nested key as in its configuration file: `“mode: Webhook” under authorization`. */
+function settingText(words: Words, name: string, value?: string): string {
+  const [key = name, block] = name.startsWith('-') ? [] : name.split('.').reverse();
+  if (block === undefined) return value === undefined ? name : `${name}=${value}`;
+  return words.nested(value === undefined ? key : `${key}: ${value}`, block);
 }
 
 function isWanted(seen: string | undefined, { equals, not, has, lacks, atLeast }: PredicateOf<'setting'>): boolean {

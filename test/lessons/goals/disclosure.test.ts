@@ -22,9 +22,9 @@ beforeAll(async () => {
 });
 
 test.each<[Guidance, boolean, string]>([
-  ['learn', false, 'In configmap/today, the key special is cake, not soup.'],
-  ['learn', true, 'In configmap/today, the key special is cake.'],
-  ['fix', false, 'In configmap/today, the key special is cake.'],
+  ['learn', false, 'In the ConfigMap today, the key special is cake, not soup.'],
+  ['learn', true, 'In the ConfigMap today, the key special is cake.'],
+  ['fix', false, 'In the ConfigMap today, the key special is cake.'],
   ['fix', true, ''],
   ['symptom', false, ''],
   ['incident', false, ''],

@@ -75,8 +75,11 @@ test('in a copy, the goals that reading shows to be unmet come before those that
 
 test.each<[Forbidden, string | undefined]>([
   [{ kind: 'orphans', namespace: 'default' }, undefined],
-  [{ kind: 'orphans', namespace: 'shop' }, 'a-1 belongs to no controller any more: when it dies, nobody replaces it.'],
-  [{ kind: 'deleted', target: 'pod/no' }, 'pod/no is gone. It has to stay.'],
+  [
+    { kind: 'orphans', namespace: 'shop' },
+    'The pod a-1 belongs to no controller any more: when it dies, nobody replaces it.',
+  ],
+  [{ kind: 'deleted', target: 'pod/no' }, 'The pod no is gone. It has to stay.'],
 ])('the forbidden short cut %j', async (forbidden, text) => {
   const forbid: Forbidden[] = [{ kind: 'deleted', target: 'pod/yes' }, forbidden];
   expect((await firstShortCut(cluster, { forbid }))?.en).toBe(text);

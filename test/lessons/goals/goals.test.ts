@@ -35,6 +35,6 @@ test('a path of the API server that leads to a kubelet is answered only if its p
   await enter(world).shell.runScript('ssh node-1 iptables -A INPUT -p tcp --dport 10250 -j DROP');
   expect(await check(world, { kind: 'answers', path })).toMatchObject({
     met: false,
-    detail: { en: 'Nobody answers.', es: 'No contesta nadie.' },
+    detail: { en: 'The request gets no answer.', es: 'La petición no recibe respuesta.' },
   });
 });

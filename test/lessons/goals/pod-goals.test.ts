@@ -16,86 +16,97 @@ const DEPLOYMENT = [
   'replicaset/web-1 owner: Deployment/web',
 ];
 const OWNED = 'owner: ReplicaSet/web-1';
-const NONE = 'No pod of web is Ready.';
+const NONE = 'No pod of web is ready.';
 
 describe('podsReady', () => {
-  const PROGRAM = 'The Ready pods run a different image or command.';
-  const PROBE = 'The Ready pods lack the required readiness probe.';
-  const ONLY_ONE = '1 web pod is Ready, not 2.';
-  const ONE_OF_TWO = '1 of 2 web pods is Ready.';
+  const PROGRAM = 'The ready pods run a different image or command.';
+  const PROBE = 'The ready pods lack the required readiness probe.';
+  const ONLY_ONE = 'Only 1 pod of web is ready, not 2.';
+  const ONE_OF_TWO = 'Only 1 of the 2 pods of web is ready.';
 
   test.each<[string, string[], string[]]>([
     ['count: 2', [ready('a'), ready('b')], []],
-    ['count: 2', [ready('a')], [ONLY_ONE, `${ONLY_ONE} There are no others.`]],
+    ['count: 2', [ready('a')], [ONLY_ONE]],
+    ['count: 2, of: deployment/web', ['deployment/web spec: { replicas: 2 }', ready('a')], [ONE_OF_TWO]],
+    ['count: 1', [], [NONE, 'There are no pods.']],
+    ['count: 1', [ready('a', 'metadata: { deletionTimestamp: now }')], [NONE, 'There are no pods.']],
+    ['count: 1, of: deployment/shop', [], ['No pod of shop is ready.', 'There is no Deployment shop.']],
     [
-      'count: 2, of: deployment/web',
-      ['deployment/web spec: { replicas: 2 }', ready('a')],
-      [ONE_OF_TWO, `${ONE_OF_TWO} There are no others.`],
+      'count: 1, of: deployment/web',
+      ['deployment/web spec: { replicas: 0 }'],
+      [NONE, 'The Deployment web wants 0 pods.'],
     ],
-    ['count: 1', [], [NONE, 'There are no pods in default.']],
-    ['count: 1', [ready('a', 'metadata: { deletionTimestamp: now }')], [NONE, 'There are no pods in default.']],
-    ['count: 1, of: deployment/shop', [], ['No pod of shop is Ready.', 'There are no pods in default.']],
-    ['count: 1, of: deployment/web', ['deployment/web spec: { replicas: 0 }'], [NONE, 'web is scaled to 0 replicas.']],
     ['count: 1, of: deployment/web', ['deployment/web spec: { replicas: 1 }', 'pod/db labels: { app: db }'], [NONE]],
-    ['count: 1', [ready('shop/a')], [NONE, 'The pods with app=web are in shop, not in default.']],
-    ['count: 1', ['pod/db labels: { app: db }'], [NONE, 'No pod in default has the labels app=web.']],
+    ['count: 1', [ready('shop/a')], [NONE, 'The pods with app=web are in the namespace shop, not in default.']],
+    ['count: 1', ['pod/db labels: { app: db }'], [NONE, 'No pod has the label app=web.']],
     [
       'count: 1',
       ['pod/web-1 labels: { tier: a, app: wbe }'],
-      [NONE, 'No pod in default has the labels app=web. web-1 has app=wbe.'],
+      [NONE, 'The pod web-1 has the label app=wbe, not app=web.'],
     ],
     [
       'count: 1',
       [unready('a', 'Succeeded', OWNED), unready('b', 'Pending')],
-      [NONE, `${NONE} b shows Pending.`, '=', 'pod/b is Pending, and no scheduler has tried to place it.'],
+      [NONE, 'The pod b has the status Pending.', '=', 'The pod b is Pending, and no scheduler has tried to place it.'],
     ],
     ['count: 1, owned: true', [ready('a')], ['Pods that you create by hand do not count.']],
     ['count: 1, owned: true', [ready('a'), ready('b', OWNED)], []],
     ['count: 1, of: deployment/web', [...DEPLOYMENT, ready('a', OWNED)], []],
+    ['count: 1, of: deployment/web', ['pod/db labels: { app: db }'], [NONE, 'There is no Deployment web.']],
+    [
+      'count: 1, of: deployment/web',
+      ['deployment/web spec: { replicas: 1 }', 'pod/shop/a labels: { app: web }'],
+      [NONE],
+    ],
+    [
+      'count: 1, of: deployment/web',
+      ['deployment/web spec: { replicas: 1 }', 'pod/a labels: { app: site }, owner: Deployment/web'],
+      [NONE, 'The pod a has the label app=site, not app=web.'],
+    ],
     [
       'count: 2, of: deployment/web',
       [...DEPLOYMENT, ready('a', OWNED), ready('b')],
-      ['The pod b does not belong to deployment/web.'],
+      ['The pod b does not belong to the Deployment web.'],
     ],
     ['count: 1, runs: "nginx:latest"', [ready('a')], []],
     ['count: 1, runs: httpd', [ready('a', 'spec: { containers: [{ image: nginx }, { image: httpd }] }')], []],
     ['count: 1, runs: nginx -g', [ready('a', container('image: nginx, args: [-g]'))], []],
-    ['count: 1, runs: httpd', [ready('a')], [PROGRAM, 'a runs nginx.', 'a runs nginx, not httpd.']],
+    ['count: 1, runs: httpd', [ready('a')], [PROGRAM, 'The pod a runs nginx.', 'The pod a runs nginx, not httpd.']],
     [
       'count: 1, runs: nginx',
       [ready('a', container('image: nginx, args: [sleep, "9"]'))],
-      [PROGRAM, 'a runs sleep 9.', 'a runs sleep 9, not nginx.'],
+      [PROGRAM, 'The pod a runs sleep 9.', 'The pod a runs sleep 9, not nginx.'],
     ],
     ['count: 1, runs: nginx', [ready('a', container('image: nginx, command: [sh, "a | b"]'))], [PROGRAM]],
     [
       'count: 1, runs: httpd',
       [ready('a'), unready('b', 'Failed'), unready('c', 'Running', container('image: httpd'))],
-      [PROGRAM, 'c runs, but is not Ready.'],
+      [PROGRAM, 'The pod c is running, but is not ready.'],
     ],
     [
       'count: 1, runs: httpd',
       [ready('a'), unready('b', 'Pending', container('image: htpd'))],
-      [PROGRAM, 'b runs htpd.', 'b runs htpd, not httpd.'],
+      [PROGRAM, 'The pod b runs htpd.', 'The pod b runs htpd, not httpd.'],
     ],
     ['count: 1, probe: ":80/ok"', [ready('a', probing('httpGet: { port: http, path: ok }'))], []],
-    ['count: 1, probe: /ok', [ready('a')], [PROBE, 'a has no readiness probe.']],
+    ['count: 1, probe: /ok', [ready('a')], [PROBE, 'The pod a has no readiness probe.']],
     [
       'count: 1, probe: /ok',
       [ready('a', probing('tcpSocket: { port: 81 }'))],
       [PROBE, 'The readiness probe checks :81.', 'The readiness probe checks :81, not /ok.'],
     ],
     ['count: 1, probe: /ok', [ready('a', probing('exec: { command: [sh, "a | b"] }'))], [PROBE]],
-    ['count: 1, probe: /ok', [ready('a'), unready('b', 'Pending')], [PROBE, 'b has no readiness probe.']],
+    ['count: 1, probe: /ok', [ready('a'), unready('b', 'Pending')], [PROBE, 'The pod b has no readiness probe.']],
     [
       'count: 1, probe: /ok',
       [ready('a'), unready('b', 'Pending', probing('exec: { command: [cat, /ok] }'))],
-      [PROBE, 'b shows Pending. The readiness probe checks cat /ok.'],
+      [PROBE, 'The pod b has the status Pending.'],
     ],
     ['count: 2, nodes: 2', [ready('a', 'spec: { nodeName: x }'), ready('b', 'spec: { nodeName: y }')], []],
     [
       'count: 2, nodes: 2',
       [ready('a', 'spec: { nodeName: x }'), ready('b', 'spec: { nodeName: x }')],
-      ['They run on 1 node, not 2.'],
+      ['The pods run on 1 node, not on 2.'],
     ],
   ])('with %s among %j', (fields, objects, texts) => {
     expect(lacksOf(`podsReady: { selector: app=web, ${fields} }`, { objects })).toEqual(texts);
@@ -109,29 +120,30 @@ const slice = (endpoint: string, name = 'web') =>
 const TO_A = 'targetRef: { name: a }';
 
 describe('endpoints', () => {
-  const EMPTY = 'service/web has no ready endpoints.';
-  const stranger = (name: string) => `The Service sends requests to ${name}, which does not belong to deployment/web.`;
+  const EMPTY = 'The Service web has no ready endpoints.';
+  const stranger = (name: string) =>
+    `The Service sends requests to ${name}, which does not belong to the Deployment web.`;
 
   test.each<[string, string[], string[]]>([
     ['a pod of the Deployment', [service(), slice(TO_A), ready('a', OWNED)], []],
-    ['no Service', [], ['There is no service/web.', '=', '=', 'There is no Service web in default.']],
-    ['no selector', [service('')], ['', EMPTY, '=', 'service/web has no selector.']],
+    ['no Service', [], ['There is no Service web.', '=', '=', 'There is no Service web in the namespace default.']],
+    ['no selector', [service('')], ['', EMPTY, '=', 'The Service web lacks the field selector.']],
     [
       "another Service's endpoints",
       [service(), slice(TO_A, 'db')],
-      ['', EMPTY, '=', 'service/web looks for app=web, which no pod has.'],
+      ['', EMPTY, '=', 'The Service web looks for app=web, which no pod has.'],
     ],
     [
       'an endpoint that is not ready',
       [service(), slice(`${TO_A}, conditions: { ready: false }`), unready('a', 'Pending')],
-      ['', EMPTY, '=', 'pod/a is Pending, and no scheduler has tried to place it.'],
+      ['', EMPTY, '=', 'The pod a is Pending, and no scheduler has tried to place it.'],
     ],
     ['a bare pod', [service(), slice(TO_A), ready('a')], ['', stranger('a')]],
     ['an address without a pod', [service(), slice('addresses: [10.0.0.9]')], ['', stranger('10.0.0.9')]],
     [
       'a label that the template lacks',
       [service('app: web, mine: x'), slice(TO_A), ready('a', OWNED)],
-      ['', 'service/web looks for mine=x, which later pods may not have.'],
+      ['', 'The Service web looks for mine=x, which later pods may not have.'],
     ],
     ['the hash of a template', [service('pod-template-hash: x'), slice(TO_A), ready('a', OWNED)], []],
   ])('with %s', (_, objects, texts) => {
@@ -149,19 +161,19 @@ test.each<[string, string[], string | undefined]>([
   ['http://10.0.0.1/', [service()], undefined],
   ['http://web.example/', [service()], undefined],
   ['http://node-1:30080/', ['node/node-1'], undefined],
-  ['http://web/', [], 'There is no service/web in default.'],
+  ['http://web/', [], 'There is no Service web.'],
   [
     'http://web/',
     ['service/a/db', 'service/shop/web'],
-    'There is no service/web in default, but there is one in shop.',
+    'There is no Service web in the namespace default, only in shop.',
   ],
   ['http://web/', [service('')], undefined],
   ['http://web/', [service('app: web', 'clusterIP: None')], undefined],
-  ['http://web:81/', [service()], 'service/web has no port 81, only 80.'],
-  ['http://web.default.svc/', [service(), slice(TO_A)], 'service/web forwards to port 8080 of its pods.'],
-  ['http://web/', [service()], 'service/web looks for app=web, which no pod has.'],
-  ['http://web/', [service(), unready('a', 'Failed')], 'a shows Failed.'],
-  ['http://web/', [service(), ready('a')], 'service/web has no ready endpoints.'],
+  ['http://web:81/', [service()], 'The Service web has no port 81, only 80.'],
+  ['http://web.default.svc/', [service(), slice(TO_A)], 'The Service web forwards to port 8080, but no answer comes.'],
+  ['http://web/', [service()], 'The Service web looks for app=web, which no pod has.'],
+  ['http://web/', [service(), unready('a', 'Failed')], 'The pod a has the status Failed.'],
+  ['http://web/', [service(), ready('a')], 'The Service web has no ready endpoints.'],
 ])('a request to %s among %j stops here: %s', (url, objects, trouble) => {
   const cluster = viewOfObjects(['namespace/default', ...objects].map(parseObject));
   expect(serviceTrouble(cluster, url, 'default')?.(english)).toBe(trouble);

@@ -14,34 +14,34 @@ const claim = (more = '') =>
   `pvc/data status: { phase: Pending }, spec: { accessModes: [RWO], resources: { requests: { storage: 2Gi } }, ${more} }`;
 const volume = (name: string, size: string, more = 'accessModes: [RWO, ROX]', phase = 'Available') =>
   `pv/${name} status: { phase: ${phase} }, spec: { capacity: { storage: ${size} }, ${more} }`;
-const UNBOUND = 'pvc/data is Pending. No volume was bound to its request: 2Gi, RWO, storageClassName: "".';
+const UNBOUND = 'The PVC data is Pending. No volume was bound to its request: 2Gi, RWO, storageClassName: "".';
 const differs = (asked: string, name: string, offered: string) =>
-  `pvc/data is Pending: it asks for ${asked}, but the free volume ${name} has ${offered}.`;
-const taken = (holder: string) => `pvc/data is Pending, because the claimRef of its volume still names ${holder}.`;
+  `The PVC data is Pending: it asks for ${asked}, but the free volume ${name} has ${offered}.`;
+const taken = (holder: string) => `The PVC data is Pending, because the claimRef of its volume still names ${holder}.`;
 
 test.each<[string[], string | undefined]>([
   [['node/n ready: true'], undefined],
-  [['node/n'], 'node/n is not Ready.'],
+  [['node/n'], 'The node n is not ready.'],
   [
     ['node/n status: { conditions: [{ type: Other, message: x }, { type: Ready, message: "a message:no CNI" }] }'],
-    'node/n is not Ready: no CNI',
+    'The node n is not ready: no CNI',
   ],
   [
     ['pdb/web spec: { selector: { matchLabels: { app: web } } }, status: { expectedPods: 2 }'],
-    'pdb/web selects app: web. Pods that it covers: 2.',
+    'The PodDisruptionBudget web selects app: web, and covers 2 pods.',
   ],
-  [['pdb/web'], 'pdb/web selects nothing. Pods that it covers: 0.'],
+  [['pdb/web'], 'The PodDisruptionBudget web selects nothing, and covers 0 pods.'],
   [['deployment/web', 'node/n', 'pod/other', ofWeb('done', 2020, 'Succeeded')], undefined],
-  [['deployment/web spec: { paused: true }'], 'The rollout of deployment/web is paused.'],
+  [['deployment/web spec: { paused: true }'], 'The rollout of the Deployment web is paused.'],
   [
     ['deployment/web', ofWeb('old', 2020), ofWeb('new', 2022), ofWeb('mid', 2021)],
-    'pod/new is Pending, and no scheduler has tried to place it.',
+    'The pod new is Pending, and no scheduler has tried to place it.',
   ],
   [
     [
       'deployment/web status: { conditions: [{ type: ReplicaFailure, status: "True", message: "x is forbidden: quota" }] }',
     ],
-    'deployment/web reports: quota',
+    'The Deployment web reports: quota',
   ],
   [
     [
@@ -50,7 +50,7 @@ test.each<[string[], string | undefined]>([
       warning('deployment-web', 'fine', 'Normal'),
       warning('other', 'other'),
     ],
-    'deployment/web reports: full',
+    'The Deployment web reports: full',
   ],
   [
     [
@@ -59,23 +59,23 @@ test.each<[string[], string | undefined]>([
       'node/b spec: { taints: [{ key: gpu, effect: NoSchedule }] }',
       'pod/p owner: DaemonSet/agent, ready: true, spec: { nodeName: a }',
     ],
-    'daemonset/agent has no pod on b, which has the taint gpu:NoSchedule.',
+    'The DaemonSet agent has no pod on b, which has the taint gpu:NoSchedule.',
   ],
-  [[placed('ready: true'), warning('pod-a', 'Node is not ready')], 'pod/a is not Ready: Node is not ready'],
-  [[placed('started: true, state: { running: {} }')], 'pod/a is not Ready.'],
+  [[placed('ready: true'), warning('pod-a', 'Node is not ready')], 'The pod a is not ready: Node is not ready'],
+  [[placed('started: true, state: { running: {} }')], 'The pod a is not ready.'],
   [
     [placed('state: { waiting: { reason: CreateContainerConfigError, message: no secret } }')],
-    'pod/a is in CreateContainerConfigError: no secret',
+    'The pod a has the status CreateContainerConfigError: no secret',
   ],
   [
     [placed('state: { terminated: { exitCode: 137, reason: OOMKilled } }')],
-    'In pod/a, app exited with code 137: OOMKilled',
+    'In the pod a, the container app exited with code 137: OOMKilled',
   ],
   [
     [
       'pod/a spec: { nodeName: n, initContainers: [{ name: setup }] }, status: { initContainerStatuses: [{ name: setup, state: { running: {} } }] }',
     ],
-    'pod/a still waits for its init container setup to end.',
+    'The pod a still waits for its init container setup to end.',
   ],
   [['pvc/data status: { phase: Bound }'], undefined],
   [[claim(), volume('a', '1Gi', '', 'Bound')], UNBOUND],

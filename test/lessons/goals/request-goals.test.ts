@@ -40,7 +40,7 @@ function gatewayWith(answers: readonly Answer[]) {
 const page = (status: number, body = '') => ({ status, body });
 const REACH = 'reach: { from: pod/client, to: "http://10.0.0.9/"';
 const SHARE = 'share: { from: laptop, to: "http://10.0.0.9/", says: new';
-const from = (symptom: string) => `The pod client in default → http://10.0.0.9/: ${symptom}`;
+const from = (symptom: string) => `The pod client requests http://10.0.0.9/. ${symptom}`;
 const failing = (symptom: string) => [symptom, '=', '=', from(symptom)];
 const OTHER = 'The page says something else.';
 const SILENT = ['The API server does not answer your laptop.'];
@@ -52,7 +52,7 @@ test.each<[string, Answer[], string[], (string | number)?]>([
   [`${REACH}, status: 0 }`, ['timeout'], []],
   [`${REACH} }`, [page(503)], failing('The answer is HTTP 503.'), 503],
   [`${REACH} }`, ['connection refused'], failing('The connection is refused.'), 'refused'],
-  [`${REACH} }`, ['i/o timeout'], failing('Nobody answers.'), 'noAnswer'],
+  [`${REACH} }`, ['i/o timeout'], failing('The request gets no answer.'), 'noAnswer'],
   [`${REACH} }`, ['reset'], failing('The request fails.'), 'noAnswer'],
   [
     `${REACH}, says: open }`,
@@ -70,9 +70,9 @@ test.each<[string, Answer[], string[], (string | number)?]>([
     [page(200)],
     [
       'The answer is HTTP 200.',
-      'It still answers, with HTTP 200.',
+      'The pod client still gets an answer, with HTTP 200.',
       '=',
-      'The pod client in default still reaches http://10.0.0.9/, and must not.',
+      'The pod client still reaches http://10.0.0.9/, and must not.',
     ],
     200,
   ],
@@ -82,18 +82,18 @@ test.each<[string, Answer[], string[], (string | number)?]>([
     [
       'The name web does not resolve.',
       '=',
-      'The name web does not resolve. There is no service/web in default.',
-      'http://web/: The name web does not resolve.',
+      'There is no Service web.',
+      'Your laptop requests http://web/. The name web does not resolve.',
     ],
     'unknownName',
   ],
-  ['reach: { from: pod/early, to: "http://web/" }', [], ['early shows Pending.']],
-  ['share: { from: pod/early, to: "http://web/", says: a, percent: 1 }', [], ['early shows Pending.']],
+  ['reach: { from: pod/early, to: "http://web/" }', [], ['The pod early has the status Pending.']],
+  ['share: { from: pod/early, to: "http://web/", says: a, percent: 1 }', [], ['The pod early has the status Pending.']],
   [`${SHARE}, percent: 59 }`, [page(200, 'new'), page(200, 'old')], []],
   [
     `${SHARE}, percent: 60 }`,
     [page(200, 'new'), page(200, 'old')],
-    ['50 % of the requests get that page.'],
+    ['That page answers 50 % of the requests.'],
     'wrongPage',
   ],
   [
@@ -109,11 +109,11 @@ test.each<[string, Answer[], string[], (string | number)?]>([
   ['apiWritable: true', ['timeout'], SILENT],
   ['apiWritable: true', [page(201), page(200), 'timeout'], ['The API server answers only now and then.']],
   ['answers: /livez', [page(399)], []],
-  ['answers: /livez', ['timeout'], ['Nobody answers.']],
+  ['answers: /livez', ['timeout'], ['The request gets no answer.']],
   [
     'answers: /livez',
     [page(400)],
-    ['The answer is HTTP 400.', '=', '=', 'kubectl get --raw /livez: The answer is HTTP 400.'],
+    ['The answer is HTTP 400.', '=', '=', 'Your laptop requests /livez. The answer is HTTP 400.'],
   ],
   [`${CAN} }`, [review(true)], []],
   [`${CAN}, allowed: false }`, [review(false)], []],
@@ -122,16 +122,16 @@ test.each<[string, Answer[], string[], (string | number)?]>([
   [
     `${CAN}, allowed: false }`,
     [review(true)],
-    ['The API server still allows it.', 'ana may still get pods in default.'],
+    ['The API server still allows the request.', 'The user ana may still get pods in default.'],
   ],
   [
     `${CAN} }`,
     [review(false)],
     [
-      'The API server forbids it.',
-      'ana may not get pods in default.',
+      'The API server forbids the request.',
+      'The user ana may not get pods in default.',
       '=',
-      'ana may not get pods in default. No binding names it.',
+      'The user ana may not get pods in default. No binding names it.',
     ],
   ],
   ['exists: pod/client', [], []],

@@ -12,8 +12,8 @@ const rule = (verbs: string, resources: string, groups = '""') =>
   `verbs: [${verbs}], resources: [${resources}], apiGroups: [${groups}]`;
 const GET_PODS = '[{ verbs: [get], resources: [pods] }]';
 const more = (right: string, kind = 'RoleBinding') => [
-  'ana has a right that it does not need.',
-  `ana may also ${right}, through ${kind} b.`,
+  'The user ana has a right that the task does not need.',
+  `The user ana may also ${right}, through the ${kind} b.`,
 ];
 
 test.each<[string, string, string[]]>([
@@ -28,7 +28,11 @@ test.each<[string, string, string[]]>([
   [`only: ${GET_PODS}`, rule('create', 'selfsubjectaccessreviews', '"*"'), []],
   [`only: ${GET_PODS}`, 'verbs: [get], nonResourceURLs: [/metrics]', []],
   [`only: ${GET_PODS}`, '', []],
-  [`exactly: ${GET_PODS}`, '', ['ana lacks a right that it needs.', 'ana may not get pods in default.']],
+  [
+    `exactly: ${GET_PODS}`,
+    '',
+    ['The user ana lacks a right that the task needs.', 'The user ana may not get pods in default.'],
+  ],
   [`only: ${GET_PODS}, about: [nodes, pods]`, rule('get', 'secrets'), []],
   [`only: ${GET_PODS}, about: [nodes, secrets]`, rule('get', 'secrets'), more('get secrets in default')],
   [`only: ${GET_PODS}`, `${rule('get', 'pods')}, resourceNames: [web]`, []],
@@ -78,25 +82,27 @@ const access = { as: ROBOT, verb: 'get', resource: 'pods', namespace: 'shop' };
 test.each([
   [true, true, []],
   [false, false, []],
-  [true, false, ['The API server still allows it.', 'robot may still get pods in shop.']],
-  [false, true, ['The API server forbids it.', 'robot may not get pods in shop.']],
+  [true, false, ['The API server still allows the request.', 'The ServiceAccount robot may still get pods in shop.']],
+  [false, true, ['The API server forbids the request.', 'The ServiceAccount robot may not get pods in shop.']],
 ])('access that is %s and should be %s', (isAllowed, allowed, texts) => {
   expect(degreesOf(unmetAccess(isAllowed, { kind: 'canI', ...access, allowed }))).toEqual(texts);
 });
 
 test.each([
   [ANA, 'No binding names it.'],
-  ['kind: ServiceAccount, name: robot', 'It has only RoleBinding b in default.'],
-  ['kind: User, name: robot', 'RoleBinding b names User robot instead.'],
+  ['kind: ServiceAccount, name: robot', 'It has only the RoleBinding b in the namespace default.'],
+  ['kind: User, name: robot', 'The RoleBinding b names the user robot instead.'],
 ])('a denial is explained by a binding of { %s }', (subject, reason) => {
   const cluster = viewOfObjects([parseObject(binding(subject))]);
-  expect(explainDenial(cluster, access)(english)).toBe(`robot may not get pods in shop. ${reason}`);
+  expect(explainDenial(cluster, access)(english)).toBe(`The ServiceAccount robot may not get pods in shop. ${reason}`);
 });
 
 test('a forbidden right names its namespace only if its resource has one', () => {
-  expect(tooMuchAccess(access).en).toBe('robot may now get pods in shop. That is more than it needs.');
+  expect(tooMuchAccess(access).en).toBe(
+    'The ServiceAccount robot may now get pods in shop. That is more than it needs.',
+  );
   expect(tooMuchAccess({ ...access, as: 'system:serviceaccount:shop:default', resource: 'nodes/proxy' }).en).toBe(
-    'serviceaccount/default may now get nodes/proxy in the whole cluster. That is more than it needs.',
+    'The ServiceAccount default may now get nodes/proxy in the whole cluster. That is more than it needs.',
   );
 });
 

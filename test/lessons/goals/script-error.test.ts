@@ -3,8 +3,12 @@ import { scriptError, statedLack, statedMissingFile, withReports } from '../../.
 import { english } from '../../../src/lessons/goals/words-en.ts';
 
 test.each([
-  ['kubectl get pod a', 'error: no pod\n \ncommand terminated with exit code 1\n', 'kubectl says “error: no pod”'],
-  ['kubectl exec a -- curl web', 'curl: (7) refused', 'curl says “(7) refused”'],
+  [
+    'kubectl get pod a',
+    'error: no pod\n \ncommand terminated with exit code 1\n',
+    'The command kubectl says “error: no pod”.',
+  ],
+  ['kubectl exec a -- curl web', 'curl: (7) refused', 'The command curl says “(7) refused”.'],
   ['kubectl exec a -- curl web', 'refused', undefined],
   ['kubectl get pods | jq .a', 'jq: error', undefined],
   ['kubectl get pods', 'unknown field {a}', undefined],

@@ -83,7 +83,7 @@ test('pods that are Ready only because their probe is gone do not count', VARIAT
   const { view, type } = await atTheTask('db-not-found');
   const remove = [{ op: 'remove', path: '/spec/template/spec/containers/0/readinessProbe' }];
   await type(`kubectl patch deployment board --type=json -p '${JSON.stringify(remove)}'`, 30);
-  expect(view().goals).toMatchObject([{ state: 'open', detail: 'The Ready pods lack the required readiness probe.' }]);
+  expect(view().goals).toMatchObject([{ state: 'open', detail: 'The ready pods lack the required readiness probe.' }]);
 });
 
 test('no goal is met or on its way while a short cut is taken', VARIATION, async () => {

@@ -66,8 +66,8 @@ test("the Events of another container, or of the pod's predecessor, name no fiel
 test('a goal names the image that cannot be pulled, although an earlier container is not ready either', () => {
   const pod = podWith(RUNS, { state: { waiting: { reason: 'ImagePullBackOff' } } });
   expect(localized(explainPods(viewOfObjects([]), [pod])!)).toEqual({
-    en: 'pod/p cannot pull the image web.',
-    es: 'pod/p no puede descargar la imagen web.',
+    en: 'The pod p cannot pull the image web.',
+    es: 'El pod p no puede descargar la imagen web.',
   });
 });
 

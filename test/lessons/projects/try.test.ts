@@ -115,7 +115,7 @@ test('a failure blames neither a pod that is starting nor a Service that works',
   const goal = { predicate: { kind: 'exists', target: 'service/web' }, stableForSeconds: 0 } as const;
   const part = { start: false, keep: [], waitSeconds: 0, withinSeconds: 1 };
   const early = { ...serve, trial: [{ ...part, expect: goal }] };
-  expect((await tried({ 'page.yaml': solution['page.yaml']! }, early)).detail.en).toBe('There is no service/web.');
+  expect((await tried({ 'page.yaml': solution['page.yaml']! }, early)).detail.en).toBe('There is no Service web.');
   expect((await tried(solution, early)).detail.en).toMatch(/name: page\nThis is service\/page, .* service\/web.$/);
   const client = { from: 'pod/visitor', to: 'http://page/', says: 'tea', everySeconds: 1 };
   const wrongPage = { ...serve, trial: [serve.trial[0]!, { ...part, client, waitSeconds: 2, lost: 0 }] };

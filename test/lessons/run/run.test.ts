@@ -192,7 +192,7 @@ describe('a wrong fix', () => {
     expect(run.state.shortCut).toBeUndefined();
     goTo('fix');
     await create('a');
-    expect([run.isSolved(), run.state.shortCut?.en]).toEqual([false, 'configmap/keep is gone. It has to stay.']);
+    expect([run.isSolved(), run.state.shortCut?.en]).toEqual([false, 'The ConfigMap keep is gone. It has to stay.']);
     expect(await wait()).toBe(false);
     await create('keep');
     expect([run.isSolved(), run.state.shortCut]).toEqual([true, undefined]);
@@ -394,7 +394,7 @@ describe('a check', () => {
     expect([run.state.solved, run.state.shortCut]).toEqual([['a'], undefined]);
     goTo('two');
     await wait(0);
-    expect(run.state.shortCut?.en).toMatch(/^pod\/a is gone/);
+    expect(run.state.shortCut?.en).toMatch(/^The pod a is gone/);
   });
 
   test("records a change of the learner's own kubectl", async () => {

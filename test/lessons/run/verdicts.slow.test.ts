@@ -171,7 +171,7 @@ test('a forbidden shortcut is reported once, and no goal counts meanwhile', asyn
   await type(run, 'kubectl label pods -l app=web app=wbe --overwrite');
   await live(run, 12);
   expect(view().goals).toMatchObject([{ state: 'open', detail: expect.stringContaining('does not belong to') }]);
-  expect(view().shortCut).toMatch(/^web-\S+ belongs to no controller any more/);
+  expect(view().shortCut).toMatch(/^The pod web-\S+ belongs to no controller any more/);
   expect(run.isSolved()).toBe(false);
 });
 

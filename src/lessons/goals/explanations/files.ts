@@ -12,7 +12,7 @@ const ANSWER_LENGTH = 50;
 export function explainMissingFile({ kernel: { state } }: World, host: string, path: string): Sentence {
   const hosts = [...new Set([host, ...state.hosts.keys()])];
   const other = hosts.find((each) => each !== host && fileOn(state, each, path) !== undefined);
-  if (other !== undefined) return (words) => words.fileElsewhere(path, words.machine(host), words.machine(other));
+  if (other !== undefined) return (words) => words.fileElsewhere(path, host, other);
   const files = hosts.flatMap((machine) =>
     USUAL_DIRECTORIES.flatMap((directory) => pathsOn(state, machine, directory))
       .filter((each) => !each.includes('/.') && !each.includes('/bin/'))
@@ -25,7 +25,7 @@ export function explainMissingFile({ kernel: { state } }: World, host: string, p
   const near = files.find(({ name }) => name === similar);
   if (near === undefined) return (words) => words.noFile(path, host);
   const place = near.machine === host ? near.path : `${near.machine}:${near.path}`;
-  return (words) => words.fileInstead(path, words.machine(host), place);
+  return (words) => words.fileInstead(path, host, place);
 }
 
 export function explainAnswer(

@@ -4,6 +4,7 @@ import { isRecord } from '../../../sim/lib/is-record.ts';
 import { fieldName } from '../field-names.ts';
 import { excerpt, type Sentence, scalarText } from '../lack.ts';
 import { fieldIn } from '../mismatch-sentences.ts';
+import type { Named } from '../names.ts';
 import { compare, isLike, type Mismatch } from '../object-pattern.ts';
 import { isScalar, type Place } from '../spellings.ts';
 import type { Words } from '../words-en.ts';
@@ -16,7 +17,7 @@ const COMMON_FIELDS = ['name', 'port', 'key', 'path', 'value', 'type', 'image', 
 const GENERATED_FIELDS = ['status', 'managedFields', 'selector'];
 
 /** @param what  the object or its file */
-export function explainMismatch(what: string, first: Mismatch): Sentence {
+export function explainMismatch(what: Named, first: Mismatch): Sentence {
   const [mismatch = first] = [first, ...(first.alternatives ?? [])].sort((a, b) => distance(a) - distance(b));
   const { place, seen, wanted, item } = mismatch;
   const { owner, name } = fieldIn(what, place);
@@ -28,26 +29,27 @@ export function explainMismatch(what: string, first: Mismatch): Sentence {
   if (/ontainers\.name$/.test(place.path.join('.'))) return otherContainers(what, mismatch);
   if (seen === undefined) return absentField(what, mismatch);
   return (words) => {
-    const [who, field] = [owner(words), name(words)];
+    const field = name(words);
     const [value, aim] = [described(words, seen), described(words, wanted)];
     if (item === 'extra')
       return (isScalar(seen) ? words.fieldAlsoHas : words.extraEntry)(
-        who,
+        owner,
         field,
         described(words, seen, LONG_VALUE_LENGTH),
       );
-    if (wanted === null) return words.fieldForbidden(who, field, value);
+    if (wanted === null) return words.fieldForbidden(owner, field, value);
     const forbidden = at(wanted, '$not');
-    if (forbidden !== undefined) return words.fieldForbidden(who, field, described(words, offending(seen, forbidden)));
+    if (forbidden !== undefined)
+      return words.fieldForbidden(owner, field, described(words, offending(seen, forbidden)));
     const isSearch = at(wanted, '$has') !== undefined;
-    if (isSearch && value.endsWith('…')) return words.fieldOmits(who, field, aim);
-    if (isSearch && isScalar(seen)) return words.fieldWithout(who, field, value, text(wanted, '$has'));
-    if (value === '') return words.fieldNeeds(who, field, aim);
+    if (isSearch && value.endsWith('…')) return words.fieldOmits(owner, field, aim);
+    if (isSearch && isScalar(seen)) return words.fieldWithout(owner, field, value, text(wanted, '$has'));
+    if (value === '') return words.fieldNeeds(owner, field, aim);
     if (isEntry && value.endsWith('…'))
-      return words.noEntry(who, field, described(words, [at(wanted, '$any') ?? wanted].flat()[0], LONG_VALUE_LENGTH));
+      return words.noEntry(owner, field, described(words, [at(wanted, '$any') ?? wanted].flat()[0], LONG_VALUE_LENGTH));
     return isSearch || item === 'missing'
-      ? words.fieldHasOther(who, field, value, aim)
-      : words.fieldIs(who, field, value, aim);
+      ? words.fieldHasOther(owner, field, value, aim)
+      : words.fieldIs(owner, field, value, aim);
   };
 }
 
@@ -57,13 +59,13 @@ function distance({ place: { path, holders }, seen, wanted }: Mismatch): number 
   return seen === undefined ? 1 : 0;
 }
 
-function otherContainers(what: string, { place: { path, holders }, wanted }: Mismatch): Sentence {
+function otherContainers(what: Named, { place: { path, holders }, wanted }: Mismatch): Sentence {
   const field = path.at(-2) ?? '';
   const names = [at(holders.at(-2), field)].flat().map((container) => text(container, 'name'));
-  return (words) => words.fieldHasOther(what, field, described(words, names), described(words, wanted));
+  return (words) => words.fieldHasOther(what, words.field(field), described(words, names), described(words, wanted));
 }
 
-function absentField(what: string, { place, wanted }: Mismatch): Sentence {
+function absentField(what: Named, { place, wanted }: Mismatch): Sentence {
   const { path, holders } = place;
   const { owner, name, start } = fieldIn(what, place);
   const other = misplaced(place, wanted);
@@ -87,15 +89,10 @@ function absentField(what: string, { place, wanted }: Mismatch): Sentence {
     const aim = described(words, wanted, LONG_VALUE_LENGTH);
     if (hasFewKeys) {
       const lacking = [...path.slice(depth), aim].filter(Boolean).join(': ');
-      return words.fieldHasOther(
-        owner(words),
-        fieldName(path.slice(start, depth))(words),
-        described(words, keys),
-        lacking,
-      );
+      return words.fieldHasOther(owner, fieldName(path.slice(start, depth))(words), described(words, keys), lacking);
     }
     const isValue = aim === '' || isScalar(wanted) || at(wanted, '$any') !== undefined;
-    return (isValue ? words.fieldAbsent : words.fieldNeeds)(owner(words), name(words), aim);
+    return (isValue ? words.fieldAbsent : words.fieldNeeds)(owner, name(words), aim);
   };
 }
 
@@ -150,7 +147,7 @@ function phrase(words: Words, value: unknown, field: string): string {
       case '$atLeast':
         return named(words.atLeast(String(inner)));
       default:
-        return phrase(words, inner, name === 'name' && field !== '' ? `${field}.name` : name);
+        return phrase(words, inner, name === 'name' && field !== '' ? `${field} name` : name);
     }
   });
   return parts.filter(Boolean).join(', ') || field;

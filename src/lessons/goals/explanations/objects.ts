@@ -5,10 +5,10 @@ import type { KubeObject } from '../../../sim/k8s/api/types.ts';
 import { record, text } from '../../../sim/lib/fields.ts';
 import { similarTo } from '../../../sim/lib/schema/did-you-mean.ts';
 import type { PredicateOf } from '../../format/task/goal.ts';
-import { type ClusterView, kindAndName } from '../cluster-view.ts';
+import type { ClusterView } from '../cluster-view.ts';
 import { excerpt, type Sentence } from '../lack.ts';
+import { type Named, named, nameOf, titleOf, typeIn } from '../names.ts';
 import { isLike, mismatchOf } from '../object-pattern.ts';
-import type { Words } from '../words-en.ts';
 import { described, explainMismatch } from './mismatch.ts';
 
 /** Kinds that beginners create in place of each other. */
@@ -27,42 +27,31 @@ export function relatedKinds(kind: string): readonly string[] {
   return RELATED_KINDS.find((kinds) => kinds.includes(findKind(kind)?.singular ?? '')) ?? [];
 }
 
-export function titleOf(words: Words, { kind, metadata }: KubeObject): string {
-  return words.object(kind, metadata.name, metadata.namespace);
-}
-
 export function explainAbsence(cluster: ClusterView, target: string): Sentence {
   const { kind, namespace, name } = partsOfTarget(target);
-  const type = findKind(kind) ?? customKind(cluster, kind);
+  const type = typeIn(cluster, kind);
   if (type === undefined) return (words) => words.noType(kind);
-  const wanted: Sentence = (words) => words.object(type.kind, name, type.namespaced ? namespace : undefined);
+  const wanted = named(type.kind, name, type.namespaced ? namespace : undefined);
   const isNamesake = ({ metadata }: KubeObject) => metadata.name === name;
   const all = cluster.all(kind);
   const other = all.find(isNamesake)?.metadata.namespace;
-  if (other !== undefined) return (words) => words.elsewhere(wanted(words), other);
+  if (other !== undefined) return (words) => words.elsewhere(wanted, other);
   const local = all.filter(({ metadata }) => (metadata.namespace ?? namespace) === namespace);
   const near =
     relatedKinds(kind)
       .flatMap((each) => cluster.all(each))
       .find(isNamesake) ?? similarlyNamed(name, [...local, ...all]);
-  if (near) return (words) => words.instead(wanted(words), titleOf(words, near));
+  if (near) return (words) => words.instead(wanted, besides(wanted, near));
   const names = local
     .map(({ metadata }) => metadata.name)
     .filter((each) => !GIVEN_NAMES.includes(each) && !each.startsWith('system'));
-  if (names.length === 0 || names.length > MOST_LISTED) return (words) => words.absent(wanted(words));
-  return (words) => words.onlyOthers(wanted(words), excerpt(names.join(', '), 60));
+  if (names.length === 0 || names.length > MOST_LISTED) return (words) => words.absent(wanted);
+  return (words) => words.onlyOthers(wanted, excerpt(names.join(', '), 60));
 }
 
-function customKind(cluster: ClusterView, kind: string) {
-  const definition = cluster
-    .all('customresourcedefinitions')
-    .find((each) => [each.metadata.name, ...Object.values(record(each, 'spec', 'names'))].includes(kind));
-  return (
-    definition && {
-      kind: text(definition, 'spec', 'names', 'kind'),
-      namespaced: text(definition, 'spec', 'scope') === 'Namespaced',
-    }
-  );
+/** Says the namespace only if it is another one. */
+function besides(wanted: Named, other: KubeObject): Named {
+  return other.metadata.namespace === wanted.namespace ? nameOf(other) : titleOf(other);
 }
 
 function similarlyNamed(name: string, objects: readonly KubeObject[]): KubeObject | undefined {
@@ -85,11 +74,11 @@ export function explainSet(
   const extra = matching.find(({ metadata }, index) => (names ? !names.includes(metadata.name) : index >= count));
   if (extra) {
     const node = text(where, 'spec', 'nodeName');
-    if (node !== '') return (words) => words.stillOn(titleOf(words, extra), node);
+    if (node !== '') return (words) => words.stillOn(titleOf(extra), node);
     const { metadata: _metadata, ...content } = record(where);
     // The pattern may list choices that the object does not have, so the sentence shows the object's own fields.
     const own = Object.fromEntries(Object.keys(content).map((field) => [field, extra[field]]));
-    return (words) => words.unasked(titleOf(words, extra), described(words, own));
+    return (words) => words.unasked(titleOf(extra), described(words, own));
   }
   const missing = names?.find((name) => !matching.some(({ metadata }) => metadata.name === name));
   const near = selected.find(
@@ -97,13 +86,13 @@ export function explainSet(
   );
   const mismatch = near && mismatchOf(near, where, cluster);
   if (near && mismatch) {
-    return explainMismatch(kindAndName(near), mismatch);
+    return explainMismatch(nameOf(near), mismatch);
   }
-  const wanted: Sentence = (words) => words.object(findKind(type)?.kind ?? type, missing ?? '', namespace);
-  if (missing !== undefined) return (words) => words.absent(wanted(words));
+  const wanted = named(type, missing ?? '', namespace);
+  if (missing !== undefined) return (words) => words.absent(wanted);
   if (cluster.all(type, namespace).length > 0) return undefined;
   const other = [type, ...relatedKinds(type)]
     .flatMap((kind) => cluster.all(kind))
     .find((object) => isLike(object, where, cluster));
-  return (words) => (other ? words.instead(wanted(words), titleOf(words, other)) : words.absent(wanted(words)));
+  return (words) => (other ? words.instead(wanted, besides(wanted, other)) : words.absent(wanted));
 }

@@ -6,24 +6,25 @@ import { summarizePod } from '../../../sim/k8s/api/pods/pod-row.ts';
 import { quantityValue } from '../../../sim/k8s/api/quantity.ts';
 import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
 import { at, integer, objects, text, texts } from '../../../sim/lib/fields.ts';
-import { belongsTo, type ClusterView, kindAndName, podsIn } from '../cluster-view.ts';
+import { belongsTo, type ClusterView, podsIn } from '../cluster-view.ts';
 import type { Sentence } from '../lack.ts';
+import { type Named, named, nameOf } from '../names.ts';
 import { described } from './mismatch.ts';
 
 /** @returns undefined if the object, its pods and its events show no cause */
 export function explainUnready(cluster: ClusterView, object: KubeObject): Sentence | undefined {
   const { kind } = object;
   const { name, namespace } = object.metadata;
-  const what = kindAndName(object);
+  const what = nameOf(object);
   if (kind === 'Node') {
     if (isTrue(object, 'Ready')) return undefined;
-    return (words) => words.unreadyBecause(what, conditionMessage(object, 'Ready', 'True').replace(/^.*message:/, ''));
+    return (words) => words.notReady(what, conditionMessage(object, 'Ready', 'True').replace(/^.*message:/, ''));
   }
-  if (kind === 'PersistentVolumeClaim') return unboundClaim(cluster, `pvc/${name}`, object);
+  if (kind === 'PersistentVolumeClaim') return unboundClaim(cluster, what, object);
   if (kind === 'PodDisruptionBudget')
     return (words) =>
       words.covers(
-        `pdb/${name}`,
+        what,
         described(words, at(object, 'spec', 'selector')) || words.nothing,
         integer(object, 'status', 'expectedPods'),
       );
@@ -31,14 +32,14 @@ export function explainUnready(cluster: ClusterView, object: KubeObject): Senten
   const pods = podsIn(cluster, namespace).filter((pod) => belongsTo(cluster, pod, target));
   const ofPods = explainPods(cluster, pods);
   if (ofPods) return ofPods;
-  if (at(object, 'spec', 'replicas') === 0) return (words) => words.scaledToZero(what);
+  if (at(object, 'spec', 'replicas') === 0) return (words) => words.asksFor(what, 0);
   if (at(object, 'spec', 'paused') === true) return (words) => words.paused(what);
   const message = conditionMessage(object, 'ReplicaFailure', 'False') || lastWarning(cluster, object);
   if (message !== '') return (words) => words.reports(what, message.replace(/^.* is forbidden: /, ''));
   return kind === 'DaemonSet' ? nodeWithout(cluster, what, pods) : undefined;
 }
 
-function nodeWithout(cluster: ClusterView, what: string, pods: readonly Pod[]): Sentence | undefined {
+function nodeWithout(cluster: ClusterView, what: Named, pods: readonly Pod[]): Sentence | undefined {
   const node = cluster.all('nodes').find(({ metadata }) => !pods.some(({ spec }) => spec.nodeName === metadata.name));
   const taints = objects(node, 'spec', 'taints').map((taint) => `${text(taint, 'key')}:${text(taint, 'effect')}`);
   return node && ((words) => words.noPodOn(what, node.metadata.name, taints.join(', ')));
@@ -52,14 +53,14 @@ export function explainPods(cluster: ClusterView, pods: readonly Pod[]): Sentenc
     .sort((a, b) => created(b) - created(a));
   if (pod === undefined) return undefined;
   const cause = unreadyCause(cluster, pod);
-  const what = `pod/${pod.metadata.name}`;
+  const what = named('pod', pod.metadata.name);
   // Its containers are ready, but its node is not.
-  if (cause === undefined) return (words) => words.unreadyBecause(what, lastWarning(cluster, pod));
+  if (cause === undefined) return (words) => words.notReady(what, lastWarning(cluster, pod));
   return sentenceOf(cause, what, summarizePod(pod).status);
 }
 
 /** @param status  as `kubectl get` shows it */
-function sentenceOf(cause: UnreadyCause, what: string, status: string): Sentence {
+function sentenceOf(cause: UnreadyCause, what: Named, status: string): Sentence {
   const message = withoutPreamble(cause.message);
   switch (cause.kind) {
     case 'unseen':
@@ -77,12 +78,11 @@ function sentenceOf(cause: UnreadyCause, what: string, status: string): Sentence
     case 'initRuns':
       return (words) => words.initRuns(what, cause.container.spec.name);
     default:
-      return (words) =>
-        status === 'Running' ? words.unreadyBecause(what, message) : words.stateBecause(what, status, message);
+      return (words) => (status === 'Running' ? words.notReady(what, message) : words.status(what, status, message));
   }
 }
 
-function unboundClaim(cluster: ClusterView, what: string, claim: KubeObject): Sentence | undefined {
+function unboundClaim(cluster: ClusterView, what: Named, claim: KubeObject): Sentence | undefined {
   if (text(claim, 'status', 'phase') !== 'Pending') return undefined;
   const [className, volume] = [text(claim, 'spec', 'storageClassName') || '""', text(claim, 'spec', 'volumeName')];
   const request = [

@@ -9,6 +9,7 @@ import { type ClusterView, viewOfObjects } from '../../goals/cluster-view.ts';
 import { orphanAmong } from '../../goals/goals.ts';
 import { lack, localized } from '../../goals/lack.ts';
 import { missingLine } from '../../goals/machine-goals.ts';
+import { nameOfTarget } from '../../goals/names.ts';
 import { unmetExistence, unmetField, unmetPattern, unmetSet } from '../../goals/object-goals.ts';
 import { unmetEndpoints, unmetPods } from '../../goals/pod-goals.ts';
 import { accessReview } from '../../goals/request-goals.ts';
@@ -55,7 +56,9 @@ export async function unmetOn(kubectl: Kubectl, predicate: Predicate): Promise<L
 export async function violationOn(kubectl: Kubectl, forbidden: Forbidden): Promise<LocalizedText | undefined> {
   if (forbidden.kind === 'orphans') return orphanAmong(await podsOn(kubectl));
   if (forbidden.kind === 'canI') return (await isAllowed(kubectl, forbidden)) ? tooMuchAccess(forbidden) : undefined;
-  return (await objectOn(kubectl, forbidden.target)) ? undefined : localized((words) => words.gone(forbidden.target));
+  return (await objectOn(kubectl, forbidden.target))
+    ? undefined
+    : localized((words) => words.gone(nameOfTarget(forbidden.target)));
 }
 
 async function listOn(kubectl: Kubectl, kinds: string): Promise<KubeObject[]> {

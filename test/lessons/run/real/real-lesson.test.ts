@@ -232,29 +232,33 @@ const allowed = (value: boolean) => JSON.stringify({ status: { allowed: value } 
 
 it.each([
   ['podsReady: { selector: app=web, count: 1, of: deployment/web }', '', undefined],
-  ['exists: pod/a', '', 'There is no pod/a.'],
+  ['exists: pod/a', '', 'There is no pod a.'],
   ['object: { target: service/web, path: "spec.ports[0].targetPort", equals: 80 }', '', undefined],
   ['objects: { kind: pods, count: 2 }', '', undefined],
   ['rights: { as: ana, exactly: [{ verbs: [get], resources: [pods] }] }', '', undefined],
   [CAN, allowed(true), undefined],
-  [CAN, allowed(false), 'The API server forbids it.'],
+  [CAN, allowed(false), 'The API server forbids the request.'],
   [REACH, 'HTTP/1.1 200 OK open', undefined],
   [REACH, 'HTTP/1.1 200 OK', 'The page says something else.'],
   [REACH, 'HTTP/1.1 503', 'The answer is HTTP 503.'],
-  [REACH, '', 'Nobody answers.'],
+  [REACH, '', 'The request gets no answer.'],
   ['log: { pods: default/web, has: open }', 'open', undefined],
-  ['log: { pods: default/web, has: open }', 'a\nclosed\n', 'web last logged: “closed”'],
-  ['log: { pods: default/web, has: "", within: 5s }', 'open', 'web has logged nothing yet.'],
-  ['log: { pods: default/db, has: open }', 'open', 'No container of db runs.'],
+  ['log: { pods: default/web, has: open }', 'a\nclosed\n', 'The log of web ends with “closed”.'],
+  ['log: { pods: default/web, has: "", within: 5s }', 'open', 'The log of web is still empty.'],
+  ['log: { pods: default/db, has: open }', 'open', 'No container of db is running.'],
 ])('on a real cluster, %s with the output %j finds: %s', async (yaml, output, said) => {
   expect(degreesOf(await unmetOn(kubectlWith(output), goalOf(yaml).predicate)).find(Boolean)).toBe(said);
 });
 
 it.each([
-  [{ kind: 'orphans', namespace: 'default' }, '', /^db-1 belongs to no controller/],
-  [{ kind: 'deleted', target: 'pod/a' }, '', /^pod\/a is gone/],
+  [{ kind: 'orphans', namespace: 'default' }, '', /^The pod db-1 belongs to no controller/],
+  [{ kind: 'deleted', target: 'pod/a' }, '', /^The pod a is gone/],
   [{ kind: 'deleted', target: 'pod/db-1' }, '', /^$/],
-  [{ kind: 'canI', as: 'ana', verb: 'get', resource: 'pods', namespace: 'a' }, allowed(true), /^ana may now get/],
+  [
+    { kind: 'canI', as: 'ana', verb: 'get', resource: 'pods', namespace: 'a' },
+    allowed(true),
+    /^The user ana may now get/,
+  ],
 ] as const)('on a real cluster, %j is checked too', async (forbidden, output, text) => {
   expect((await violationOn(kubectlWith(output), forbidden))?.en ?? '').toMatch(text);
 });

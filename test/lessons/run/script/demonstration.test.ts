@@ -101,8 +101,8 @@ describe('waiting', () => {
     ]);
     const missing = (...objects: string[]) => missingOf(plainWorld({ objects }).world, awaitedAt(lesson, 0));
     expect([await missing(), await missing('configmap/a'), await missing('configmap/a', 'pod/p')]).toEqual([
-      'There is no configmap/a.',
-      'There is no pod/p.',
+      'There is no ConfigMap a.',
+      'There is no pod p.',
       undefined,
     ]);
   });

@@ -100,7 +100,7 @@ test('the last step shows the cause and how it works, `more` the rest, and `back
 
 test('a goal that has been true from the start opens when it is violated', VARIATION, async () => {
   const app = await open('all-restart', 1);
-  await app.sees(/○ Goal: Three pods of cafe.*\n.*Now: \d of 3 /);
+  await app.sees(/○ Goal: Three pods of cafe.*\n.*Now: (No pod|Only \d of the 3 pods) of cafe/);
   expect(app.screen()).toContain('= Goal: orders stays');
   await app.run('kubectl scale deployment orders --replicas=1; sleep 5');
   await app.sees('○ Goal: orders stays');

@@ -100,12 +100,12 @@ export function successOf({ lesson, policy, state, step }: LessonModel): string 
 }
 
 export function statusOf({ comesInSeconds, detail, reason, state }: GoalView, model: LessonModel): string {
-  const lesson = lessonWords[model.state.language];
-  if (state === 'holding') return `${lesson.goal.holding}: ${detail}`;
+  const { now, progress } = lessonWords[model.state.language];
+  if (state === 'holding') return `${now} ${progress.holding(detail)}`;
   if (state !== 'open') return '';
-  if (comesInSeconds !== undefined) return lesson.comes(comesInSeconds);
+  if (comesInSeconds !== undefined) return `${now} ${progress.comes(comesInSeconds)}`;
   // The finding may be secret, and a reason stands above the prompt. The goal has its second line all the same.
-  return `${lesson.now} ${detail === '' || reason ? lesson.goal.open : neutralise(detail)}`;
+  return `${now} ${detail === '' || reason ? progress.open : neutralise(detail)}`;
 }
 
 /** @returns why the learner's fix does not count, Markdown */

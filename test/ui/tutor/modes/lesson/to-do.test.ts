@@ -148,12 +148,12 @@ test.each([
 });
 
 test.each([
-  [{ state: 'holding' }, `${text.lesson.goal.holding}: found`],
+  [{ state: 'holding', detail: '2 s' }, 'Now: The goal holds, and has to hold for another 2 s.'],
   [{ state: 'met' }, ''],
-  [{ comesInSeconds: 3 }, text.lesson.comes(3)],
+  [{ comesInSeconds: 3 }, 'Now: The goal should be met in 3 s.'],
   [{}, `${text.lesson.now} found`],
-  [{ detail: '' }, 'Now: not yet'],
-  [{ reason: 'Weak.' }, 'Now: not yet'],
+  [{ detail: '' }, 'Now: The goal is not met yet.'],
+  [{ reason: 'Weak.' }, 'Now: The goal is not met yet.'],
 ] as const)('the status of the goal %j is %j', (goal, status) => {
   expect(statusOf({ text: '', state: 'open', detail: 'found', ...goal }, modelOf({}))).toBe(status);
 });

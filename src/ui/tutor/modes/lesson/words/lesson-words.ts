@@ -14,6 +14,12 @@ const english = {
   aim: 'Goal:',
   goal: { holding: 'checking', kept: 'must stay so', met: 'met', open: 'not yet' },
   now: 'Now:',
+  /** These follow `now` where there is no finding. */
+  progress: {
+    open: 'The goal is not met yet.',
+    comes: (seconds: number) => `The goal should be met in ${seconds} s.`,
+    holding: (time: string) => `The goal holds, and has to hold for another ${time}.`,
+  },
   comes: (seconds: number) => `expected in ${seconds} s`,
   shortCut: 'Put that right, or take it back with `undo`.',
   noGoal: 'This lesson has no goal to meet.',
@@ -68,6 +74,11 @@ const spanish: LessonWords = {
   aim: 'Objetivo:',
   goal: { holding: 'comprobando', kept: 'que siga así', met: 'cumplido', open: 'todavía no' },
   now: 'Ahora:',
+  progress: {
+    open: 'El objetivo aún no se cumple.',
+    comes: (seconds) => `El objetivo debería cumplirse en ${seconds} s.`,
+    holding: (time) => `El objetivo ya se cumple, y debe mantenerse ${time} más.`,
+  },
   comes: (seconds) => (seconds === 1 ? 'falta 1 s' : `faltan unos ${seconds} s`),
   shortCut: 'Corrígelo, o reviértelo con `deshacer`.',
   noGoal: 'Esta lección no tiene ningún objetivo que cumplir.',
