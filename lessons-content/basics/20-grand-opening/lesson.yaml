@@ -7,8 +7,10 @@ minutes: 15
 concepts: [Deployment, Service, Ingress, ConfigMap, Secret, probes, namespace]
 skills: [deployments, ingress, probes, secrets]
 certs: [CKAD/workload-types, CKAD/configmaps, CKAD/secrets, CKAD/probes, CKAD/ingress, CKA/self-healing]
+teaches:
+  commands: [kubectl explain, --dry-run=client -o yaml]
 needs:
-  commands: [kubectl get, kubectl create, kubectl apply, kubectl expose, kubectl explain, kubectl logs, kubectl delete, kubectl -n, kubectl -o, nano, kubectl describe]
+  commands: [kubectl get, kubectl create, kubectl apply, kubectl expose, kubectl logs, kubectl delete, kubectl -n, kubectl -o, nano, kubectl describe]
   terms: [Deployment, Service, Ingress, ConfigMap, Secret, probe, limit, namespace, replica, manifest, image, kubectl, pod]
 world:
   cluster: |
@@ -16,6 +18,7 @@ world:
     addons: { traefik: true, metallb: true }
     images:
       cafe/web:1.0: { listens: [8080], logs: [listening on port 8080], http: { /: "Welcome to Cafe Luna\n" } }
+      cafe/menu:1.0: { listens: [5000], logs: [listening on port 5000], http: { /: "Tonight: soup, risotto and flan\n" } }
       cafe/booking:1.0:
         listens: [3000]
         readyAfter: 5s
@@ -24,23 +27,21 @@ world:
         memory: 100Mi
         logs: [listening on port 3000]
         http: { /: "Your table at Cafe Luna is booked. See you tonight!\n", /ready: "ok\n" }
-  manifests: [web.yaml]
-  files: [opening-night.sh]
+  manifests: [web.yaml, cafe.yaml]
+  files: [opening-night.sh, guests.yaml]
   breaks:
     - { at: 0s, run: "kubectl create secret generic wifi --from-literal=password=moonlight" }
-    - { at: 0s, run: "echo '192.168.56.240 book.cafe.example' >> /etc/hosts" }
+    - { at: 0s, run: "echo '192.168.56.240 cafe.example menu.cafe.example book.cafe.example' >> /etc/hosts" }
 picture: [laptop, ingress/shop/booking, service/shop/booking, deployment/shop/booking, configmap/shop/booking, secret/shop/booking, namespace/shop]
 steps:
   - { id: brief }
   - { id: tools }
   - { id: build, goals: [running, settings, guarded, public] }
-  - id: night
-    picture: [laptop, ingress/shop/booking, service/shop/booking, namespace/shop]
-    controls:
-      - { at: laptop, en: Book a table, es: Reservar mesa, run: curl -sS book.cafe.example }
-  - id: debrief
-    picture: [laptop, ingress/shop/booking, service/shop/booking, configmap/shop/booking, secret/shop/booking, namespace/shop]
-    controls: []
+  - { id: night }
+  - id: doors
+    picture: [pod/guests, ingress/cafe, service/web, service/menu, ingress/shop/booking, service/shop/booking]
+    creates: [pod/guests]
+  - { id: debrief }
 goals:
   running:
     like: { target: deployment/shop/booking, has: { spec: { template: { spec: { containers: [{ image: "cafe/booking:1.0" }] } } } } }

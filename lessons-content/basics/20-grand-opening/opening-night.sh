@@ -1,4 +1,4 @@
-# Replaces every pod of booking, while a customer books a table every four seconds.
+# Replaces every pod of booking, while the laptop books a table every four seconds.
 kubectl rollout restart deployment/booking -n shop
 for i in $(seq 10); do
   sleep 4

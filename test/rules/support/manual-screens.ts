@@ -50,7 +50,7 @@ export const MANUAL_SCREENS: Readonly<Record<string, (language: Language) => Pro
       entries: excerpt(home, /^ ▸ /, 6),
       look: excerpt(look, /./),
       output: excerpt(output, /^ \$ /, 3),
-      question: excerpt(question, /^ 0\/0 /, 4),
+      question: excerpt(question, /^ (Why|¿Por qué) /, 4),
       answer: excerpt(answer, /^ ▌ ✓/, 1),
       goal: excerpt(goal, /^ ○/, 2),
       repaired: excerpt(repaired, /^ visitor /),

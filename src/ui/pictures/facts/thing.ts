@@ -184,7 +184,8 @@ export interface Owner extends Thing {
   readonly owners: readonly Owner[];
 }
 
-/** A link that exists now, between the keys of two things. With the health `unknown`, it is only meant to exist, and is drawn with a `?`. */
+/** A link that exists now, between the keys of two things. With the health `unknown`, it is only meant to exist, and is drawn with a `?`.
+ * With `off`, the learner has yet to create one of its ends. */
 export interface Link extends State {
   /**
    * `traffic`: a request would take it. It is `broken` if it leads to a pod that cannot answer or to a route that its Gateway refuses, or if the latest request has ended on it.

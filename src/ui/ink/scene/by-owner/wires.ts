@@ -46,6 +46,7 @@ function strokeOf(links: readonly Link[], scene: Arranged): Stroke {
       isBroken: link.health === 'broken',
       sign: signOfLink(link),
     };
+  if (link?.health === 'off') return { style: 'dim', isDashed: true, isBroken: false };
   const isMended = link !== undefined && emphasisOf(link.to, scene) === 'mended';
   return { style: isMended ? 'good' : 'plain', isDashed: false, isBroken: false };
 }

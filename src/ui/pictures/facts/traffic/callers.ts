@@ -30,6 +30,7 @@ export interface Caller {
   readonly node: string;
   /** The targets that it calls, in the order of a request: a name in DNS, a Gateway, an Ingress, a Service or a pod. */
   readonly way: readonly string[];
+  readonly otherEntrances?: Sender['otherEntrances'];
   /** Its recorded requests along that way, oldest first. */
   readonly requests: readonly Way[];
   /** Where its last request was lost. */
@@ -71,7 +72,7 @@ export function callerOf(subject: Subject, sender: Sender, outage?: State): Call
     answer: result?.answer ?? '',
   };
   const node = nodeOf(world, sender, result?.request ?? url);
-  return { visitor, from, node, way, requests, loss: result?.loss };
+  return { visitor, from, node, way, otherEntrances: sender.otherEntrances, requests, loss: result?.loss };
 }
 
 /** A strip that ends otherwise than the result would contradict it. */

@@ -15,6 +15,7 @@ import { isOfSystem, podsOfEntry, topOwnerOf, workloadKindOf } from '../../subje
 import { oldestFirst, secondsSince } from '../ages.ts';
 import { urlOfVariable } from './callees.ts';
 import { endsOf, recentWays, samplesOf, senderOf, targetsOfWay, throughTunnel } from './requests.ts';
+import { requestOf } from './results.ts';
 import { hasName, isName, isRoute, isService, targetsOfUrl } from './routes.ts';
 import { backendsOf, boxOfPod, picks } from './services.ts';
 import { keepsCalling, loopAddressOf } from './strip.ts';
@@ -32,6 +33,8 @@ export interface Sender {
   readonly client?: string | undefined;
   /** The address that one of its commands keeps calling. */
   readonly loop?: string | undefined;
+  /** Where its requests to other URLs enter, if it keeps calling several in turn. */
+  readonly otherEntrances?: readonly string[] | undefined;
   /** Its recorded requests along that way, oldest first. */
   readonly requests: readonly Way[];
 }
@@ -153,14 +156,17 @@ function withWayTaken({ focus, world }: Subject, { listed, ...sender }: Named & 
   const samples = samplesOf(sender.requests);
   const hasChoice = sender.url === undefined && new Set(listed.filter(isService)).size > 1;
   const hasRoutes = new Set(sender.way.filter(isRoute)).size > 1;
+  const isTouring = hasChoice && new Set(listed.filter(isRoute)).size > 1 && keepsCalling(world, sender.from);
   const isChosen = (way: Way) => hasChoice && isCommand(way.from) && way.at >= (focus?.stepBeganAtUs ?? 0);
-  const last = samples.findLast((way) => hasRoutes || isChosen(way));
+  const last = samples.findLast((way) => hasRoutes || isTouring || isChosen(way));
   const taken = last ? targetsOfWay(world, last) : [];
   const isTaken = taken.some(isService) && taken.every((target) => listed.includes(target));
   if (!isTaken) return sender;
   const way = [...sender.way.filter(isName), ...taken];
   const alike = samples.filter((each) => targetsOfWay(world, each).at(-1) === way.at(-1));
-  return { ...sender, way, requests: alikeTo(sender.requests, alike) };
+  const latestByUrl = new Map(isTouring ? samples.map((each) => [requestOf(world, each), each]) : []);
+  const otherEntrances = [...latestByUrl.values()].flatMap((each) => targetsOfWay(world, each).slice(0, 1));
+  return { ...sender, way, otherEntrances, requests: alikeTo(sender.requests, alike) };
 }
 
 /** All its requests count, wherever they end. */

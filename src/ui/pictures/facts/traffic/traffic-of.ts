@@ -82,10 +82,10 @@ function link(from: string, to: string, state: LinkState = good('')): Link {
 
 /** From the visitor to what it calls first, and the link on which its last request was lost. */
 function linksOfCaller(world: World): (caller: Caller) => Link[] {
-  return ({ loss, requests, visitor, way }) => {
-    const [first] = way;
-    const isThere = first !== undefined && (isName(first) || objectNamed(world.kernel.state, first));
-    const sent = isThere && !visitor.isMissing ? [link(visitor.key, first)] : [];
+  return ({ loss, otherEntrances = [], requests, visitor, way }) => {
+    const isThere = (first: string) => isName(first) || objectNamed(world.kernel.state, first);
+    const firsts = visitor.isMissing ? [] : [...way.slice(0, 1), ...otherEntrances].filter(isThere);
+    const sent = firsts.map((first) => link(visitor.key, first));
     const from = loss?.from ?? way[way.indexOf(loss?.to ?? '') - 1] ?? visitor.key;
     const isFiltered = wasFiltered(requests.at(-1));
     return loss ? [...sent, link(from, loss.to, { ...broken(visitor.word), isFiltered })] : sent;

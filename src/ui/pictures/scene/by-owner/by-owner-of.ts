@@ -2,6 +2,7 @@
 
 import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import { objectThingOf } from '../../facts/objects/object-of.ts';
+import { isBuilding } from '../../facts/objects/status.ts';
 import { linksOfUse } from '../../facts/objects/use-links.ts';
 import { isTrouble, noPods, type Thing } from '../../facts/thing.ts';
 import type { Caller } from '../../facts/traffic/callers.ts';
@@ -20,6 +21,7 @@ import { withGates } from './gates.ts';
 import { groupsOf } from './groups.ts';
 import { notesOf } from './notes.ts';
 import { type GroupPlan, targetsOfTier } from './plan.ts';
+import { plannedLinksOf } from './planned-links.ts';
 import { tierOf } from './tier-of.ts';
 import { tiersOf, type Wanted } from './tiers.ts';
 import { bySenderAtWalls, stoppedAtWalls } from './walls.ts';
@@ -87,7 +89,11 @@ function arranged(subject: View): ByOwnerScene {
     stops: caller.way,
     links: () => facts.trafficOf(subject, [caller], []).links,
   }));
-  const links = [...bySenderAtWalls(sent.links, groups, ways), ...linksOfUse(subject, things)];
+  const links = [
+    ...bySenderAtWalls(sent.links, groups, ways),
+    ...linksOfUse(subject, things),
+    ...(isBuilding(subject) ? groups.flatMap(plannedLinksOf) : []),
+  ];
   return {
     kind: 'byOwner',
     language: subject.language,

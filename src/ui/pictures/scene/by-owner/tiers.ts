@@ -61,7 +61,8 @@ export function tiersOf(subject: View, wanted: Wanted, elsewhere: readonly strin
 /** Services that share a workload share its tier, and so do the pods of one operator's object. */
 function addPods(subject: View, wanted: Wanted, tiers: TierPlan[], target: string): void {
   const { facts, world } = subject;
-  const own = isService(target) ? facts.boxesBehind(world, target, wanted.targets) : [target];
+  const behind = isService(target) ? facts.boxesBehind(world, target, wanted.targets) : [target];
+  const own = behind.length > 0 ? behind : plannedBehind(subject, wanted, target);
   const boxes = own.map((box) => topOwnerOf(world, box));
   const familyOf = (box: string) =>
     (box.startsWith('pod/') && textAt(objectNamed(world.kernel.state, box), 'metadata.ownerReferences.uid')) || box;
@@ -76,6 +77,12 @@ function addPods(subject: View, wanted: Wanted, tiers: TierPlan[], target: strin
   // The Service says the order, so that a canary stays on the right whichever was touched last.
   const all = [...(isService(target) ? boxes : []), ...tier.boxes, ...others.flatMap((each) => each.boxes), ...boxes];
   tier.boxes.splice(0, tier.boxes.length, ...new Set(all));
+}
+
+/** While the learner builds them, a Service stands above the workload that the entries name after it, so that neither moves when the other is made. */
+function plannedBehind(subject: View, { named: listed }: Wanted, service: string): string[] {
+  const next = listed.includes(service) ? listed[listed.indexOf(service) + 1] : undefined;
+  return next !== undefined && isBox(next) && isBuilding(subject) ? [next] : [];
 }
 
 function usesOfTier({ facts, world }: View, { boxes }: TierPlan): string[] {

@@ -219,7 +219,8 @@ function linkSentences(speaker: Speaker, links: readonly Link[], things: Readonl
     const [from, to] = [things.get(link.from), things.get(link.to)];
     return from && to && !link.senders ? { link, from, to } : [];
   });
-  const stateOf = ({ health, kind, word }: Link) => `${kind} ${health === 'broken'} ${health === 'unknown'} ${word}`;
+  const stateOf = ({ health, kind, word }: Link) =>
+    `${kind} ${health === 'broken'} ${health === 'unknown'} ${health === 'off'} ${word}`;
   const fans = groupedBy(ended, ({ from, link }) => `${from.key} ${stateOf(link)}`).map((alike) => ({
     ...alike[0],
     verb: verbOfUse(speaker, alike[0].from, alike[0].to),
@@ -239,6 +240,7 @@ function linkSentences(speaker: Speaker, links: readonly Link[], things: Readonl
     const isBroken = link.health === 'broken';
     const sentenceFrom = (title: string) => {
       if (link.health === 'unknown') return unknownWordsIn[speaker.language].link(title, to);
+      if (link.health === 'off') return words.willLeadTo(title, to);
       if (link.kind === 'traffic') return (isBroken ? words.doesNotReach : words.leadsTo)(title, to);
       return isBroken ? words.lacks(title, to) : `${title} ${verb} ${to}`;
     };

@@ -49,6 +49,7 @@ const en = {
   quoted: (text: string) => `“${text}”`,
   // Links
   leadsTo: (from: string, to: string) => `${from} leads to ${to}`,
+  willLeadTo: (from: string, to: string) => `In the plan, ${from} leads to ${to}`,
   doesNotReach: (from: string, to: string) => `requests from ${from} do not reach ${to}`,
   between: (one: string, other: string) => `between ${one} and ${other}`,
   refersTo: 'refers to',
@@ -103,6 +104,7 @@ const es: DescriptionWords = {
   probe: (name) => `sonda ${name}`,
   quoted: (text) => `«${text}»`,
   leadsTo: (from, to) => `${from} lleva a ${to}`,
+  willLeadTo: (from, to) => `En el plano, ${from} lleva a ${to}`,
   doesNotReach: (from, to) => `las peticiones de ${from} no llegan a ${to}`,
   between: (one, other) => `entre ${one} y ${other}`,
   refersTo: 'hace referencia a',

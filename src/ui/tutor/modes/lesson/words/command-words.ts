@@ -2,6 +2,7 @@
 import type { Bilingual } from '../../../../../sim/lib/language.ts';
 
 const en = {
+  '--dry-run=client -o yaml': 'let kubectl write a draft of a manifest',
   'base64 -d': "decode a Secret's value",
   conntrack: 'see the connections that the kernel tracks',
   'crictl logs': "read a container's log on its node",
@@ -134,6 +135,7 @@ const en = {
 };
 
 const es: typeof en = {
+  '--dry-run=client -o yaml': 'pedirle a kubectl el borrador de un manifiesto',
   'base64 -d': 'decodificar el valor de un Secret',
   conntrack: 'ver las conexiones que sigue el kernel',
   'crictl logs': 'leer el log de un contenedor en su nodo',
