@@ -52,10 +52,12 @@ export function helpUntilNow(before: Help, run: LessonPlay, { kind }: Played): H
 export function attemptOf(played: Played, run: LessonPlay, help: Help, at: string): Attempt {
   const answers = answersOf(run);
   const fix = fixOf(played, run, help);
+  const isTeaching = played.kind === 'lesson' && run.lesson.mode === 'learn';
   return {
     ...played,
     at,
-    outcome: outcomeOf(played, Object.values(answers), fix, help),
+    // A lesson that teaches asks for a guess before it explains, so a wrong one is no mistake.
+    outcome: outcomeOf(played, isTeaching ? [] : Object.values(answers), fix, help),
     ...(Object.keys(answers).length > 0 && { answers }),
     ...(help.hints.length > 0 && { hints: help.hints }),
     ...(help.isCauseNamed && { isCauseNamed: true }),

@@ -15,9 +15,15 @@ type Play = Parameters<typeof attemptOf>[1];
 const played = (kind: Kind): Played => ({ id: 'a1', kind, skills: ['a'] });
 
 /** Its only step asks a question whose answer is `yes`. */
-function play({ isSolved = false, isTyped = false, hasChanged = false, ...state }: Record<string, unknown> = {}): Play {
+function play({
+  isSolved = false,
+  isTyped = false,
+  hasChanged = false,
+  mode,
+  ...state
+}: Record<string, unknown> = {}): Play {
   return {
-    lesson: { steps: [{ id: 'task', goals: [], ask: { answer: 'yes', also: [], evidence: [], shownBy: [] } }] },
+    lesson: { mode, steps: [{ id: 'task', goals: [], ask: { answer: 'yes', also: [], evidence: [], shownBy: [] } }] },
     state: { hints: [], isSolutionShown: false, farthest: 0, answers: {}, ...state },
     isSolved: () => isSolved,
     isFixTyped: () => isTyped,
@@ -76,6 +82,12 @@ test.each<[Kind, Record<string, unknown>, Partial<Help>, object]>([
   ['drill', { isSolved: true }, { isSolutionShown: true }, { outcome: 'solution', fix: 'solution' }],
   ['lesson', { isSolved: true }, {}, { outcome: 'offered', fix: 'offered' }],
   ['lesson', { isSolved: true, isTyped: true }, {}, { outcome: 'unaided', fix: 'typed' }],
+  [
+    'lesson',
+    { mode: 'learn', isSolved: true, isTyped: true, answers: { task: 'no' } },
+    {},
+    { outcome: 'unaided', fix: 'typed', ...answered('no', false) },
+  ],
   ['prediction', {}, {}, { outcome: 'skipped' }],
   ['prediction', { answers: { task: 'yes' } }, {}, { outcome: 'unaided', ...answered('yes', true) }],
   ['prediction', { answers: { task: 'no' } }, {}, { outcome: 'wrong', ...answered('no', false) }],
