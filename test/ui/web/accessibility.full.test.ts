@@ -84,7 +84,7 @@ for (const [device, options] of devices)
       await check('Export progress');
       await page.getByRole('button', { name: 'Close', exact: true }).tap();
       const dialogs = {
-        Map: /ReplicaSet.*nginx:1\.27/,
+        Map: /Deployment.*nginx:1\.27/s,
         'X-ray': 'X-ray: ',
         Timeline: 'The cluster now',
         Trace: 'who tells whom',

@@ -1,4 +1,4 @@
-/** What an autoscaler works with and the API does not store: the measurements of metrics-server, and the controller's past recommendations. */
+/** What an autoscaler works with and the API does not store: the measurements of metrics-server, and the controller's past recommendations and samples. */
 import { type Points, usageOf } from '../../addons/metrics-server/points.ts';
 import { quantityMilliValue } from '../../k8s/api/quantity.ts';
 import type { HorizontalPodAutoscaler, Pod } from '../../k8s/api/types.ts';
@@ -34,13 +34,24 @@ export function measuredUseOf(points: Points, { metadata, spec }: Pod, resource:
 
 /** @returns how long its stabilization window still keeps the present pods; undefined if its last recommendation was not fewer */
 export function scaleDownWaitMs(state: KernelState, hpa: HorizontalPodAutoscaler): number | undefined {
+  const kept = historyOf(state, hpa);
+  if (!kept) return undefined;
+  const flag = settingAt(settingsOf(kept.process) ?? {}, '--horizontal-pod-autoscaler-downscale-stabilization');
+  const atMs = scaleDownAtMs(hpa, kept.history, durationMs(flag ?? '') ?? 0);
+  return atMs === undefined ? undefined : Math.max(0, atMs - wallMs(state, kept.process.host));
+}
+
+/** @returns what the controller has measured lately, and the time on its clock. A controller that restarts begins without samples */
+export function loadSamplesOf(state: KernelState, hpa: HorizontalPodAutoscaler) {
+  const kept = historyOf(state, hpa);
+  return { samples: kept?.history.samples ?? [], nowMs: kept ? wallMs(state, kept.process.host) : 0 };
+}
+
+function historyOf(state: KernelState, hpa: HorizontalPodAutoscaler) {
   for (const process of processesRunning(state, 'kube-controller-manager')) {
     const own = process.exitCode === undefined && process.memory.own.get(horizontalPodAutoscalerController.name);
     const history: unknown = own instanceof Map ? own.get(keyOf(hpa)) : undefined;
-    if (!isHistory(history)) continue;
-    const flag = settingAt(settingsOf(process) ?? {}, '--horizontal-pod-autoscaler-downscale-stabilization');
-    const atMs = scaleDownAtMs(hpa, history, durationMs(flag ?? '') ?? 0);
-    return atMs === undefined ? undefined : Math.max(0, atMs - wallMs(state, process.host));
+    if (isHistory(history)) return { history, process };
   }
   return undefined;
 }

@@ -67,7 +67,7 @@ export interface Tally {
  *  | `field` | `image` | `redis:8`, as in the manifest | `cluster: redis:7` |
  *  | `file` | its path | the beginning of its text | `lost` |
  *  | `label`, `selector` | `app` | `web` | |
- *  | `load` | of an autoscaler `cpu`, `target`; of a pod empty | `180%`, `50%`; `360m` | `1 to 6 pods` |
+ *  | `load` | of an autoscaler `target`, `cpu`, `pods`; of a pod empty | `50%`, `180%`, `4`; `360m` | `1 to 6 pods` |
  *  | `mount` | `/data` | the claim or the setting | |
  *  | `node` | | `node-1` | |
  *  | `nodeLabel` | of a workload `nodeSelector` | `disk=ssd` | |
@@ -108,12 +108,23 @@ export interface Detail {
   readonly share?: number | undefined;
   /** If `share` is only reserved, the part of the same gauge that is in use, 0…1. */
   readonly usedShare?: number | undefined;
+  /** Its past, as one row of a chart. */
+  readonly bars?: Bars | undefined;
   /** It has a value that is never drawn. Dots stand in its place. */
   readonly isMasked?: boolean | undefined;
   /** A plain `kubectl get` prints it, so it stays while the cause is secret. */
   readonly isSymptom?: boolean | undefined;
   /** It stands for the details of its kind that no command has shown yet, and its text has a `?`. */
   readonly isUnknown?: boolean | undefined;
+}
+
+export interface Bars {
+  /** 0…1, oldest first. */
+  readonly heights: readonly number[];
+  /** The row stands on the line of a target, and its bars are what exceeds it. */
+  readonly isExcess: boolean;
+  /** What the bars add to the present value, for those who cannot see them. It may be empty. */
+  readonly summary: string;
 }
 
 /** A version of a workload's pods. Every medium calls it by `image || name` on its box, by `name` elsewhere, and by `sign` in one cell. */

@@ -60,7 +60,8 @@ export function detailsAt(
   const first = (detail: Detail) => hasTrouble(detail) || isPicked(detail, scene);
   const byKind = level.details.map((kind) => thing.details.filter((detail) => detail.kind === kind));
   const shown = byKind.flatMap((details) => {
-    if (details.length <= level.mostOfKind) return details;
+    // The rows of a chart mean nothing one by one.
+    if (details.length <= level.mostOfKind || details.some(({ bars }) => bars)) return details;
     const kept = details.toSorted((a, b) => Number(first(b)) - Number(first(a))).slice(0, level.mostOfKind);
     return details.filter((detail) => kept.includes(detail));
   });

@@ -224,17 +224,24 @@ test('an application that is too large for boxes names the calls between its Ser
   expect(text).toMatch(/Deployment a-service.*─▸ e-service, +─▸ h-service\n.*Deployment e-service.*─▸ j-service/s);
 });
 
-test("an autoscaler's load stands above its target, and each pod has its own", () => {
-  const load = (name: string, value: string, share: number) => detail('load', name, value, { share });
-  const range = detail('load', '', '', { word: '1 to 6 pods' });
-  const details = [load('cpu', '180%', 0.9), load('target', '50%', 0.25), range];
-  const scaler = thing('other', 'HPA', 'menu', details, { word: 'cpu: 180%/50%' });
-  const menu = owner('Deployment', 'menu', [pod('bv8tx', 'ready', [load('', '360m', 0.9)])]);
+test("an autoscaler's chart has the load below and above its target, and the pods", () => {
+  const load = (name: string, value: string, ...heights: number[]) =>
+    detail('load', name, value, { bars: { heights, isExcess: name === 'target', summary: '' } });
+  const details = [
+    load('target', '50%', 0, 0, 1, 0, 0),
+    load('cpu', '46%', 0, 0.02, 1, 1, 0.92),
+    load('pods', '4', 0, 1 / 6, 4 / 6, 4 / 6, 4 / 6),
+    detail('load', '', '', { word: '1 to 6 pods' }),
+  ];
+  const scaler = thing('other', 'HPA', 'menu', details, { word: 'cpu: 46%/50%' });
+  const menu = owner('Deployment', 'menu', [pod('bv8tx', 'ready', [detail('load', '', '360m')])]);
   const scene = byOwner([group([tier({ owners: [menu], chains: [[scaler]] })])], { askedDetails: ['load'] });
   const rows = drawn(scene, 7).split('\n');
-  expect(rows[1]).toContain('cpu    ███████████░ 180%');
-  expect(rows[2]).toContain('target ███░░░░░░░░░  50%');
-  expect(rows[3]).toContain('╰ 1 to 6 pods ─');
-  expect(drawn(scene, 7)).toContain('▇ 360m');
+  expect(rows[0]).toContain('HPA menu · last 8 min');
+  expect(rows[1]).toContain('target __█__  50%');
+  expect(rows[2]).toContain('cpu     ▁██▇  46%');
+  expect(rows[3]).toContain('pods    ▁▅▅▅    4');
+  expect(rows[4]).toContain('╰ 1 to 6 pods ─');
+  expect(rows[2]).toContain('360m');
   expect(asciiLine('▁▂▃▄▅▆▇█')).not.toContain('?');
 });

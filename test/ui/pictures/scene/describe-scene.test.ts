@@ -22,13 +22,13 @@ test('only the pods that have changed are news, and a deleted pod is said once',
   expect(newsOf(web(a, pod('bbbbb', 'starting')), web(a, pod('bbbbb', 'failing')))).toEqual([
     'Problem: Deployment web: pod bbbbb CrashLoopBackOff.',
   ]);
-  expect(newsOf(web(a, b, c), web(a, c))).toEqual(['Deployment web: 1/2.']);
+  expect(newsOf(web(a, b, c), web(a, c))).toEqual(['Deployment web: wants 2, has 1.']);
 });
 
 test('many pods are counted', () => {
   const many = Array.from({ length: 40 }, (_, index) => pod(`p${index}`, index < 2 ? 'failing' : 'ready'));
   expect(describeScene(web(...many))).toEqual([
-    'Deployment web: 38/40.',
+    'Deployment web: wants 40, has 38 ready.',
     'Problem: Deployment web: 2 pods CrashLoopBackOff.',
     'Deployment web: 38 pods Running.',
   ]);

@@ -83,10 +83,13 @@ export function pods(all: readonly Pod[]): Pods {
 }
 
 export function owner(kind: string, name: string, own: readonly Pod[], more: Partial<Owner> = {}): Owner {
-  const word = `${own.filter(({ lifecycle }) => lifecycle === 'ready').length}/${own.length}`;
+  const all = [...own, ...(more.owners ?? []).flatMap((inner) => inner.pods.listed)];
+  const ready = all.filter(({ lifecycle }) => lifecycle === 'ready').length;
+  const hasUnready = all.some(({ lifecycle }) => /^(unready|starting|waiting|failing)$/.test(lifecycle));
   return {
     ...thing('owner', kind, name),
-    word,
+    word: `${own.filter(({ lifecycle }) => lifecycle === 'ready').length}/${own.length}`,
+    tally: kind.endsWith('Job') ? undefined : { wanted: more.wanted ?? own.length, ready, hasUnready },
     shape: 'owner',
     wanted: own.length,
     pods: pods(own),

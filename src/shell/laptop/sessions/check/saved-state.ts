@@ -240,11 +240,12 @@ const host = fields<SavedHost>({
 });
 
 const scalings = listOf(fields({ replicas: number, atMs: number }));
+const samples = listOf(fields({ load: number, replicas: number, atMs: number }));
 
 const countdowns = fields<SavedCountdowns>({
   kills: optional(mapOf(number)),
   evictions: optional(mapOf(fields({ uid: text, dueMs: number }))),
-  autoscalers: optional(mapOf(fields({ wishes: scalings, changes: scalings }))),
+  autoscalers: optional(mapOf(fields({ wishes: scalings, changes: scalings, samples: optional(samples) }))),
   unneededNodes: optional(mapOf(number)),
 });
 

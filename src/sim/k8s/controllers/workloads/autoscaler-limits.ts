@@ -9,6 +9,16 @@ export interface AutoscalerHistory {
   readonly wishes: { readonly replicas: number; readonly atMs: number }[];
   /** Positive: replicas added. */
   readonly changes: { readonly replicas: number; readonly atMs: number }[];
+  /** The real controller keeps no such record, and no decision reads it. The scene draws it. Older saved states lack it. */
+  samples?: LoadSample[];
+}
+
+/** What one sync has found, before it scales. */
+export interface LoadSample {
+  /** As a multiple of the target. */
+  readonly load: number;
+  readonly replicas: number;
+  readonly atMs: number;
 }
 
 export interface NewCondition {
@@ -24,6 +34,7 @@ export interface Limited {
 }
 
 const HOUR_MS = 3_600_000;
+const SAMPLED_MS = 600_000;
 
 export function limitReplicas(
   { spec }: HorizontalPodAutoscaler,
@@ -131,6 +142,10 @@ function limitOf(
   const takesMost = (selectPolicy !== 'Min') === (direction === 1);
   const chosen = takesMost ? Math.max(...limits) : Math.min(...limits);
   return direction === 1 ? Math.max(current, chosen) : Math.min(current, chosen);
+}
+
+export function rememberSample(history: AutoscalerHistory, sample: LoadSample): void {
+  history.samples = [...(history.samples ?? []).filter(({ atMs }) => atMs > sample.atMs - SAMPLED_MS), sample];
 }
 
 export function rememberChange({ changes }: AutoscalerHistory, replicas: number, atMs: number): void {

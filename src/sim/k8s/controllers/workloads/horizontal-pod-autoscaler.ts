@@ -7,6 +7,7 @@ import { unmarshal, unmarshalValue } from '../../../lib/go-unmarshal.ts';
 import { durationMs, formatTime } from '../../../lib/time/time.ts';
 import { semanticEqual } from '../../api/equal.ts';
 import { parseApiVersion } from '../../api/path.ts';
+import { quantityMilliValue } from '../../api/quantity.ts';
 import { formatSelector, matchesSelector, parseSelector, type Selector } from '../../api/selector.ts';
 import type { Condition, HorizontalPodAutoscaler, KubeObject, MetricSpec, MetricStatus, Pod } from '../../api/types.ts';
 import type { ApiReply } from '../../client/api-client.ts';
@@ -22,7 +23,13 @@ import {
 } from '../controller.ts';
 import { kindWithCache } from '../custom-resources.ts';
 import { objectPath, type ResourceName } from '../resources.ts';
-import { type AutoscalerHistory, limitReplicas, type NewCondition, rememberChange } from './autoscaler-limits.ts';
+import {
+  type AutoscalerHistory,
+  limitReplicas,
+  type NewCondition,
+  rememberChange,
+  rememberSample,
+} from './autoscaler-limits.ts';
 import { NOT_FOUND, otherMetricProblem, type Problem } from './autoscaler-other-metrics.ts';
 import { POD_METRICS_LIST, type PodMetrics, proposeReplicas } from './autoscaler-replicas.ts';
 
@@ -185,6 +192,7 @@ function byMetrics(
     return { writes: updateStatus(hpa, { currentReplicas: current, currentMetrics }, [ABLE, inactive], view), events };
   }
   const history = historyOf(hpa, current, view);
+  rememberSample(history, { load: best.load, replicas: current, atMs: view.nowMs });
   const stabilizationMs = msOf(view, 'horizontal-pod-autoscaler-downscale-stabilization');
   const limited = limitReplicas(hpa, current, best.replicas, history, stabilizationMs, view.nowMs);
   const message = `the HPA was able to successfully calculate a replica count from ${best.metric}`;
@@ -224,6 +232,8 @@ interface MetricsResult {
   readonly replicas: number;
   /** `cpu resource utilization (percentage of request)` */
   readonly metric: string;
+  /** As a multiple of the target. */
+  readonly load: number;
   readonly status: MetricStatus;
 }
 
@@ -265,7 +275,9 @@ function evaluateMetric(
     container === ''
       ? { type: 'Resource', resource: { name, current } }
       : { type: 'ContainerResource', containerResource: { name, container, current } };
-  return { replicas, metric: words, status };
+  const sizeOf = ({ averageUtilization, averageValue }: typeof current) =>
+    isAmount ? quantityMilliValue(averageValue ?? 0) : (averageUtilization ?? 0);
+  return { replicas, metric: words, load: sizeOf(current) / Math.max(1, sizeOf(target)), status };
 }
 
 /** The pods' metrics, or the error message. */

@@ -64,15 +64,17 @@ function inColumns(pods: Pods, seats: number, pen: Pen, seating: Seating): Block
   const widths = [...details, ...roomiest].flat().map(widthOf);
   const least = largest([nameWidthOf(pods, pen, seating) + (isTile ? 4 : 0), ...widths]) + gap;
   const widest = Math.max(least, seating.widestSeat ?? (isTile ? wideTile : wideSeat));
+  // Deleted pods keep their seats beside the pods that replace them.
+  const taken = Math.max(seating.planned, presentIn(pods), pods.listed.length);
   const headHeight = isTile ? pen.tileHeight : 1;
   const height = headHeight + largest(details.map(({ length }) => length)) + Number(pen.form.hasStatusRow);
   return {
     width: seats * least - gap,
-    widest: Math.max(seats, seating.planned, presentIn(pods)) * widest - gap,
+    widest: Math.max(seats, taken) * widest - gap,
     height,
     draw(sheet, area) {
       const room = area.width + gap;
-      const pitch = Math.max(least, Math.min(widest, Math.floor(room / Math.max(seating.planned, presentIn(pods)))));
+      const pitch = Math.max(least, Math.min(widest, Math.floor(room / taken)));
       const seatAt = (index: number): Area => ({ ...area, x: area.x + index * pitch, width: pitch - gap });
       const count = Math.floor(room / pitch);
       const seated = seatedOf(pods, count, pen);

@@ -1,21 +1,21 @@
 /** A detail of a thing in one row: a label, a value, a probe, a gauge. */
 
 import { objectWordsIn } from '../../../pictures/facts/objects/words.ts';
-import { type Detail, type DetailKind, isTrouble, type Thing } from '../../../pictures/facts/thing.ts';
+import { type Bars, type Detail, type DetailKind, isTrouble, type Thing } from '../../../pictures/facts/thing.ts';
 import { hasTrouble, isPicked, textOfDetail } from '../../../pictures/scene/detail-text.ts';
 import { detailsAt } from '../../../pictures/scene/levels.ts';
 import { sceneWordsIn } from '../../../pictures/scene/spoken-words.ts';
 import type { Style } from '../../theme.ts';
 import { type Brush, stateStyles } from './look.ts';
-import { firstThatFits, isEmpty, type Phrase, padded, separated, span, twoSpaces } from './phrase.ts';
+import { firstThatFits, isEmpty, type Phrase, padded, type Span, separated, space, span, twoSpaces } from './phrase.ts';
 
 const gaugeWidth = 6;
 /** A gauge of two levels is this long, if its row may be `wideRow` cells wide. */
 const longGaugeWidth = 22;
 const wideRow = 72;
-const loadGaugeWidth = 12;
-/** A pod has one cell for its load. */
-const loadLevels = '▁▂▃▄▅▆▇█';
+const barLevels = '▁▂▃▄▅▆▇█';
+/** `180%` */
+const loadWidth = 4;
 /** Long gauges begin in one column, after `cpu` as after `memory`. */
 const nameWidth = 6;
 /** No detail is wider, so that one long value does not cost a picture all of its details. */
@@ -98,16 +98,20 @@ function formsOf(detail: Detail, brush: Brush, widest: number): Phrase[] {
   return kind === 'container' ? [...forms, named] : forms;
 }
 
-/** `cpu    ███████████░ 180%` above `target ███░░░░░░░░░  50%`, or a pod's `▇ 360m`. */
-function loadForms(detail: Detail, { scene }: Brush): Phrase[] {
-  const { name, share, value } = detail;
-  if (name === '') {
-    const level = share === undefined ? '' : loadLevels.charAt(Math.round(share * (loadLevels.length - 1)));
-    return [separated([[span(level, 'info')], [span(value)]])];
-  }
+/** A row of an autoscaler's chart, such as `cpu    ▁▁██▇▇▁▁  46%`, or a pod's `360m`. A long value covers the newest bars. */
+function loadForms({ bars, name, value }: Detail, { scene }: Brush): Phrase[] {
+  const plain = [span(`${name} ${value}`.trim())];
+  if (!bars) return [plain];
   const named = padded([span(name)], objectWordsIn[scene.language].target.length);
-  const gauge = share === undefined ? [] : gaugeOf(share, detail, loadGaugeWidth);
-  return [separated([named, gauge, [span(value.padStart(4))]]), [span(`${name} ${value}`)]];
+  const shown = bars.heights.slice(0, bars.heights.length - Math.max(0, value.length - loadWidth));
+  const chart = shown.map((height) => barOf(height, bars));
+  return [[...named, space, ...chart, space, span(value.padStart(loadWidth))], plain];
+}
+
+/** A bar is full only at 1, so that a load just below its target leaves a gap below the line. */
+function barOf(height: number, { isExcess }: Bars): Span {
+  if (height <= 0) return span(isExcess ? '_' : ' ', 'dim');
+  return span(barLevels.charAt(Math.max(1, Math.floor(height * barLevels.length)) - 1), isExcess ? 'warn' : 'info');
 }
 
 /** `███░░░`, or `█▒▒░░░` if only a part of its share is in use. It is empty only at 0, and full only at 1. */

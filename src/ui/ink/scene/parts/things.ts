@@ -1,4 +1,6 @@
 /** Any thing that is no pod, as a pill in one row or as a card with its details. */
+import { chartMinutes } from '../../../pictures/facts/objects/load-history.ts';
+import { objectWordsIn } from '../../../pictures/facts/objects/words.ts';
 import { isTrouble, type Shape, type Thing } from '../../../pictures/facts/thing.ts';
 import { showsWholeLoad } from '../../../pictures/scene/levels.ts';
 import { type Block, boxed, keyed, lines } from './block.ts';
@@ -73,9 +75,10 @@ export function cardOf(thing: Thing, brush: Brush, form: CardForm = {}): Block {
   const hasLoad = showsWholeLoad(thing, brush.level, brush.scene);
   const rows = hasLoad ? details.slice(0, -1) : details;
   const status = statusOf(thing, form);
+  const period = hasLoad ? [span(objectWordsIn[brush.scene.language].lastMinutes(chartMinutes), 'dim')] : [];
   const card = boxed({
     edge: edgeOf(thing, brush.scene),
-    title: titleOf(thing, brush, form, true),
+    title: separated([titleOf(thing, brush, form, true), period], dot),
     inside: lines(rows.length > 0 ? rows : [status]),
     label: hasLoad ? details.at(-1) : rows.length > 0 ? status : [],
   });

@@ -1,19 +1,22 @@
-/** The load of an autoscaled workload against its target: the average in the autoscaler, and each pod's own part. */
+/** The load of an autoscaled workload against its target: a chart of the last minutes in the autoscaler, and each pod's own part. */
 
-import { measuredUseOf, measurementsOf, scaleDownWaitMs } from '../../../../sim/cluster/observe/autoscaling.ts';
-import { podQuantities } from '../../../../sim/k8s/api/pods/pod-resources.ts';
+import {
+  loadSamplesOf,
+  measuredUseOf,
+  measurementsOf,
+  scaleDownWaitMs,
+} from '../../../../sim/cluster/observe/autoscaling.ts';
 import { quantityMilliValue } from '../../../../sim/k8s/api/quantity.ts';
 import type { HorizontalPodAutoscaler, KubeObject, MetricTarget, Pod } from '../../../../sim/k8s/api/types.ts';
 import { MomentMemo } from '../../subject/moment-memo.ts';
-import { all, named, targetOf } from '../../subject/objects.ts';
+import { all, named, targetOf, textAt } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
 import { templateOf, topOwnerOf, workloadNamed } from '../../subject/workloads.ts';
 import { watched } from '../../watched.ts';
 import { type Detail, isTrouble, type State } from '../thing.ts';
+import { chartMinutes, loadHistoryOf } from './load-history.ts';
 import { objectWordsIn } from './words.ts';
 
-/** A gauge is full at this many times the target, so the target's own gauge never moves. */
-const fullAt = 4;
 const MINUTE_MS = 60_000;
 const MILLI_MEBIBYTE = 1_000 * 2 ** 20;
 
@@ -32,21 +35,38 @@ export function loadDetailsOf(subject: Subject, { kind, metadata }: KubeObject, 
   const scaler = named(scalers, metadata.name);
   const metric = scaler && metricOf(scaler);
   if (!scaler || !metric) return undefined;
-  const words = objectWordsIn[subject.language];
+  return watched(subject.world, () => [
+    ...chartOf(subject, scaler, metric),
+    outlookOf(subject, scaler, metric, status),
+  ]);
+}
+
+/** The load takes two rows, with the target's line between them. The pods stand below it. */
+function chartOf({ language, world }: Subject, scaler: HorizontalPodAutoscaler, metric: Metric): Detail[] {
   const { current, resource, target } = metric;
-  const row = (name: string, amount: Amount | undefined): Detail => {
-    const value = isRelative(target) ? amount?.averageUtilization : amount?.averageValue;
-    if (value == null) return { kind: 'load', name, value: '<unknown>' };
-    const [text, size] = isRelative(target)
-      ? [`${value}%`, Number(value)]
-      : [textOf(resource, quantityMilliValue(value)), quantityMilliValue(value)];
-    return { kind: 'load', name, value: text, share: shareOf(size, sizeOf(target)) };
+  const words = objectWordsIn[language];
+  const { nowMs, samples } = loadSamplesOf(world.kernel.state, scaler);
+  const replicas = textAt(workloadNamed(world, scaledBy(scaler)), 'spec.replicas');
+  const present = replicas === '' ? (scaler.status?.desiredReplicas ?? 0) : Number(replicas);
+  const { above, below, peak, pods } = loadHistoryOf(samples, nowMs, { present, most: scaler.spec.maxReplicas });
+  const said = (size: number) => (isRelative(target) ? `${size}%` : textOf(resource, size));
+  const row = (name: string, value: string, heights: readonly number[], highest?: string): Detail => {
+    const summary = highest === undefined ? '' : words.peak(highest, chartMinutes);
+    return { kind: 'load', name, value, bars: { heights, isExcess: heights === above, summary } };
   };
+  const used = usedOf(metric);
+  const mostUsed = Math.round(peak.load * sizeOf(target));
+  const isMeasured = (isRelative(target) ? current?.averageUtilization : current?.averageValue) != null;
   return [
-    row(resource, current),
-    row(words.target, target),
-    watched(subject.world, () => outlookOf(subject, scaler, metric, status)),
+    row(words.target, said(sizeOf(target)), above),
+    row(resource, isMeasured ? said(used) : '<unknown>', below, mostUsed > used ? said(mostUsed) : undefined),
+    row('pods', `${present}`, pods, peak.pods > present ? `${peak.pods}` : undefined),
   ];
+}
+
+/** In the unit of the target. */
+function usedOf({ current, target }: Metric): number {
+  return isRelative(target) ? (current?.averageUtilization ?? 0) : quantityMilliValue(current?.averageValue ?? '0');
 }
 
 /** Its state in words: why it cannot work, where its pods are heading, or else their range. */
@@ -67,12 +87,9 @@ function outlookOf(subject: Subject, scaler: HorizontalPodAutoscaler, metric: Me
 }
 
 /** After a scale-down by hand, the last recommendation is low for one round although the load needs every pod. */
-function hasPodToSpare({ status }: HorizontalPodAutoscaler, { current, target }: Metric): boolean {
+function hasPodToSpare({ status }: HorizontalPodAutoscaler, metric: Metric): boolean {
   const pods = status?.desiredReplicas ?? 0;
-  const used = isRelative(target)
-    ? Number(current?.averageUtilization)
-    : quantityMilliValue(current?.averageValue ?? '0');
-  return pods * used <= (pods - 1) * sizeOf(target);
+  return pods * usedOf(metric) <= (pods - 1) * sizeOf(metric.target);
 }
 
 const measurements = new MomentMemo<string, ReturnType<typeof measurementsOf>>();
@@ -84,15 +101,11 @@ export function loadOfPod({ world }: Subject, pod: Pod): Detail[] {
   const scaler = scalers.find((each) => scaledBy(each) === owner);
   const metric = scaler && metricOf(scaler);
   if (!metric) return [];
-  const { resource, target } = metric;
+  const { resource } = metric;
   const [used] = measurements
     .read(world, '', () => measurementsOf(world.kernel.state))
     .flatMap((points) => measuredUseOf(points, pod, resource) ?? []);
-  if (used === undefined) return [];
-  const requested = quantityMilliValue(podQuantities(pod.spec, 'requests')[resource] ?? 0);
-  const wanted = isRelative(target) ? (requested * sizeOf(target)) / 100 : sizeOf(target);
-  const share = wanted > 0 ? shareOf(used, wanted) : undefined;
-  return [{ kind: 'load', name: '', value: textOf(resource, used), share }];
+  return used === undefined ? [] : [{ kind: 'load', name: '', value: textOf(resource, used) }];
 }
 
 function metricOf({ spec, status }: HorizontalPodAutoscaler): Metric | undefined {
@@ -114,10 +127,6 @@ function isRelative({ averageValue }: Amount): boolean {
 
 function sizeOf({ averageUtilization, averageValue }: Amount): number {
   return averageValue == null ? (averageUtilization ?? 0) : quantityMilliValue(averageValue);
-}
-
-function shareOf(size: number, target: number): number {
-  return Math.min(1, Math.round((100 * size) / (fullAt * Math.max(1, target))) / 100);
 }
 
 function textOf(resource: Metric['resource'], milli: number): string {

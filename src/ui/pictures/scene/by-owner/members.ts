@@ -27,7 +27,10 @@ export function isNested({ owners }: Owner, { askedDetails, attention, groups }:
   const [tier, other] = groups.flatMap(({ tiers }) => tiers);
   if (!tier || other || groups.some(({ frame }) => frame)) return false;
   const isAlone = !tier.wall && tier.owners.length === 1 && tier.chains.length + tier.sources.length === 0;
-  // Where the subject is how pods are found, a single ReplicaSet would distract from it.
-  const least = isAboutPicking(askedDetails) ? 2 : 1;
+  // A single ReplicaSet only repeats its Deployment. It keeps the place for a rollout that a visitor may meet, unless the subject is how pods are found.
+  const least =
+    groups.some(({ visitors }) => visitors.some(({ visits }) => visits.length > 0)) && !isAboutPicking(askedDetails)
+      ? 1
+      : 2;
   return isAlone && owners.length >= least && askedDetails.every((kind) => outerDetails.includes(kind));
 }

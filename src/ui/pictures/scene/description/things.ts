@@ -125,7 +125,7 @@ function textOf({ language, words }: Speaker, detail: Detail): string {
     return unknown.detail(names[detail.kind] ?? detail.kind);
   }
   const fact = detail.name === '' && detail.value === '' ? '' : factOf(words, detail);
-  return [fact, detail.word].filter(Boolean).join(', ');
+  return [fact, detail.bars?.summary, detail.word].filter(Boolean).join(', ');
 }
 
 function factOf(words: DescriptionWords, { kind, name, value }: Detail): string {

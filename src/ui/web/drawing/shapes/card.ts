@@ -1,5 +1,7 @@
 /** A thing that stands alone is a card, and one that holds others is a box. */
 
+import { chartMinutes } from '../../../pictures/facts/objects/load-history.ts';
+import { objectWordsIn } from '../../../pictures/facts/objects/words.ts';
 import { isTrouble, type Thing, type Shape as ThingShape } from '../../../pictures/facts/thing.ts';
 import { showsWholeLoad } from '../../../pictures/scene/levels.ts';
 import { withTally } from '../../../pictures/scene/tally.ts';
@@ -56,10 +58,11 @@ export function cardPiece(context: Context, thing: Thing, options: CardOptions =
   const tight = context.isTight;
   const { content = nothing, height = 0, most = tight ? 110 : 210, width = 0 } = options;
   const kind = kinds[thing.shape] ?? 'card';
-  const isSaid =
-    showsWholeLoad(thing, context.level, context.scene) || (tight && !isTrouble(thing) && !thing.isMissing);
+  const hasChart = showsWholeLoad(thing, context.level, context.scene);
+  const isSaid = hasChart || (tight && !isTrouble(thing) && !thing.isMissing);
   const state = isSaid ? nothing : statePiece(tight ? thing : withTally(thing, context.scene.language), most);
-  const head = stack([titlePiece(context, thing, most), state], 0);
+  const period = hasChart ? text(objectWordsIn[context.scene.language].lastMinutes(chartMinutes), 'text') : nothing;
+  const head = stack([titlePiece(context, thing, most), state, period], 0);
   const body = stack([head, detailsPiece(context, thing, most), content, buttonsPiece(context, thing, most)], 4);
   const margin = (tight ? 8 : 14) + (kind === 'capsule' || kind === 'document' ? 4 : 0);
   const down = tight ? 5 : 9;

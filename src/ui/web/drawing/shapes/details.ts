@@ -1,6 +1,6 @@
 /** The details of a thing: labels as tags, containers, files, gauges, values and rules. */
 
-import { type Detail, isTrouble, type State, type Thing } from '../../../pictures/facts/thing.ts';
+import { type Bars, type Detail, isTrouble, type State, type Thing } from '../../../pictures/facts/thing.ts';
 import { textOfDetail } from '../../../pictures/scene/detail-text.ts';
 import { detailsAt } from '../../../pictures/scene/levels.ts';
 import { stateWords } from '../../frame/drawing.ts';
@@ -21,8 +21,8 @@ import {
 } from './piece.ts';
 
 const gaugeHeight = 6;
-/** The gauges of an autoscaler are equally long, and so are those of its pods. */
-const loadGaugeWidths = { autoscaler: 130, pod: 48 };
+/** The columns of a chart's row. Its bars are narrower where room is short. */
+const chartRow = { name: 48, value: 34, height: 20, bar: 8, tightBar: 4 };
 /** Of a gauge with two levels. */
 const longGauge = { width: 440, height: 9 };
 
@@ -94,12 +94,9 @@ function detailPiece(context: Context, detail: Detail, { alignment, isFirstOfKin
       return stack([main(name + joint + value), remark], 0, 0);
     case 'file':
       return onChip(padded(parts(main(name), code(value), remark), 7, 3), 'file', health);
-    case 'load': {
-      if (value === '') return statePiece({ health, word }, most, alignment);
-      const words = parts(main(name), code(value));
-      const width = Math.min(most, loadGaugeWidths[name === '' ? 'pod' : 'autoscaler']);
-      return share === undefined ? words : stack([words, gaugePiece(share, detail, width, most)], 2);
-    }
+    case 'load':
+      if (detail.bars) return chartRowPiece(context, detail.bars, main(name), code(value));
+      return value === '' ? statePiece({ health, word }, most, alignment) : code(value);
     case 'resource': {
       const words = parts(main(name), code(value), remark);
       return share === undefined ? words : stack([words, gaugePiece(share, detail, words.width, most)], 2);
@@ -128,6 +125,25 @@ function tagPiece({ scene }: Context, { health = 'unrevealed' }: Detail, pair: s
   const size = { width: text(pair, 'code').width + 17, height: 18 };
   const looks = isPicked ? 'picked' : scene.attention.picked.length > 0 ? 'passed-over' : health;
   return onChip(placed(size, [[label, sign === '' ? 11 : 3, 1.5]]), 'tag', looks);
+}
+
+/** A value that is too long for its column covers the newest bars, so that all rows have one width. */
+function chartRowPiece({ isTight }: Context, { heights, isExcess }: Bars, name: Piece, value: Piece): Piece {
+  const { height } = chartRow;
+  const pitch = isTight ? chartRow.tightBar : chartRow.bar;
+  const width = chartRow.name + heights.length * pitch + chartRow.value;
+  const room = Math.min(heights.length * pitch, width - chartRow.name - value.width);
+  const bars = heights.slice(0, Math.floor(room / pitch)).flatMap((share, index) => {
+    const bar = onChip(space(pitch - 1, Math.max(1, share * height)), 'level', isExcess ? 'warning' : 'used');
+    return share > 0 ? [[bar, chartRow.name + index * pitch, height - bar.height] as const] : [];
+  });
+  const line = isExcess ? [[onChip(space(room, 1), 'level', 'warning'), chartRow.name, height] as const] : [];
+  return placed({ width, height: isExcess ? height - 2 : height }, [
+    [name, 0, height - name.height],
+    ...bars,
+    ...line,
+    [value, width - value.width, height - value.height],
+  ]);
 }
 
 /** What is reserved and not in use is faint. */

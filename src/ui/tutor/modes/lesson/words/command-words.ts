@@ -220,7 +220,7 @@ const es: typeof en = {
   'kubectl get daemonset': 'contar los nodos que tienen su pod',
   'kubectl get events': 'averiguar por qué se rechazó un pod',
   'kubectl get gateway': 'ver la dirección de un Gateway',
-  'kubectl get hpa': 'comparar la carga con el objetivo',
+  'kubectl get hpa': 'comparar la carga con la meta',
   'kubectl get pods': 'ver qué pods están listos y sus reinicios',
   'kubectl get pods --show-labels': 'ver los labels de los pods',
   'kubectl get pvc': 'listar los claims y sus volúmenes',
