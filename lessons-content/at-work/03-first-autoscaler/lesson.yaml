@@ -24,7 +24,7 @@ world:
   files: [crowd.yaml, fans.yaml]
   # metrics-server needs two measurements of a pod.
   settle: 50s
-picture: [service/menu]
+picture: [service/menu, hpa/menu]
 premises:
   scaled:
     like: { target: hpa/menu, has: { spec: { scaleTargetRef: { name: menu }, minReplicas: 1, maxReplicas: 6, behavior: null, metrics: [{ resource: { name: cpu, target: { averageUtilization: 50 } } }] } } }
@@ -32,21 +32,21 @@ premises:
       - { like: { target: deployment/menu, has: { spec: { replicas: { $atLeast: 1 }, template: { spec: { containers: [{ resources: { requests: { cpu: 200m } } }] } } } } } }
   quiet: { objects: { kind: pods, where: { metadata: { name: crowd } }, count: 0 } }
 steps:
-  - { id: see }
-  - { id: create, picture: [service/menu, hpa/menu], creates: [hpa/menu] }
+  - { id: see, controls: [] }
+  - { id: create, creates: [hpa/menu] }
   - { id: count, ask: { options: [two, four, six], answer: four, observeAt: rush, shownBy: ["4/4"] } }
-  - { id: rush, picture: [pod/crowd, service/menu, hpa/menu] }
+  - { id: rush }
   - { id: share }
-  - { id: owner, controls: [deployment/menu] }
-  - { id: after, controls: [], ask: { options: [none, one, four], answer: four, observeAt: leave } }
+  - { id: owner }
+  - { id: after, ask: { options: [none, one, four], answer: four, observeAt: leave } }
   - { id: leave }
-  - { id: later, premise: [scaled, quiet], picture: [service/menu, hpa/menu], holdClock: true }
+  - { id: later, premise: [scaled, quiet], holdClock: true }
   - id: own
     picture: [service/web, hpa/web]
     goals: [autoscaled]
     solution: ["kubectl autoscale deployment web --cpu=60% --min=1 --max=4"]
     decoys: [["kubectl scale deployment web --replicas=4"], ["kubectl autoscale deployment web --min=1 --max=4"]]
-  - { id: concert, picture: [pod/fans, service/web, hpa/web] }
+  - { id: concert }
   - id: fix
     goals: [sized, free, follows]
     marks: { at: deployment/web, goal: sized, en: no CPU request, es: sin request de CPU }

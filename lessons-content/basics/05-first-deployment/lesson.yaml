@@ -18,7 +18,7 @@ world:
   manifests: [menu.yaml]
 picture: [deployment/menu]
 steps:
-  - { id: see }
+  - { id: see, controls: [] }
   - { id: more, controls: [deployment/menu] }
   - id: create
     picture: [deployment/web]
@@ -31,11 +31,10 @@ steps:
     solution: ["kubectl scale deployment web --replicas=5"]
     decoys: [["for n in 1 2; do kubectl run web-$n --image=nginx:1.27 -l app=web; done"]]
   - { id: predict, picture: [deployment/menu], ask: { options: [gone, same, new], answer: new, observeAt: delete } }
-  - { id: delete, controls: [deployment/menu] }
-  - { id: zero, picture: [deployment/web], controls: [deployment/web] }
+  - { id: delete }
+  - { id: zero, picture: [deployment/web] }
   - id: fix
     picture: [deployment/web, deployment/menu]
-    controls: []
     goals: [open]
     marks: { at: deployment/web, en: asks for 0 replicas, es: pide 0 réplicas }
   - { id: debrief }

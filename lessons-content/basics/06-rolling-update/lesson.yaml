@@ -33,17 +33,14 @@ controls:
   - { at: deployment/menu, en: Go back, es: Volver atrás, run: "kubectl rollout undo deployment/menu" }
 steps:
   - { id: see }
-  - { id: meanwhile, ask: { options: [errors, switch, both], answer: both, observeAt: update } }
-  - { id: update }
-  - id: crash
-    ask: { options: [all, returns, stops], answer: stops, observeAt: broken }
-    # A presentation has paused in the middle of the rollout.
-    waitFor: { objects: { kind: pods, selector: app=menu, where: { spec: { containers: [{ image: "cafe/menu:1.0" }] } }, count: 0 }, stableFor: 6s }
+  - { id: meanwhile, controls: [], ask: { options: [errors, switch, both], answer: both, observeAt: update } }
+  - id: update
+    waitFor: { objects: { kind: pods, selector: app=menu, where: { spec: { containers: [{ image: "cafe/menu:1.0" }] } }, count: 0 }, stableFor: 1s }
+  - { id: crash, ask: { options: [all, returns, stops], answer: stops, observeAt: broken } }
   - { id: broken }
   - { id: back }
   - id: release
     picture: [pod/customer, service/web]
-    controls: []
     goals: [released]
     solution: ["kubectl set image deployment/web site=cafe/web:2.0"]
     decoys: [["kubectl rollout restart deployment/web"], ["kubectl set image deployment/web web=cafe/web:2.0"]]

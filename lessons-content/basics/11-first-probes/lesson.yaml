@@ -39,13 +39,12 @@ controls:
   - { at: pod/menu-2, en: Hang, es: Colgar, run: "kubectl exec menu-2 -- pkill -STOP menu" }
 steps:
   - { id: see }
-  - { id: guess, ask: { options: [restarted, replaced, spared], answer: spared, observeAt: unready } }
+  - { id: guess, controls: [], ask: { options: [restarted, replaced, spared], answer: spared, observeAt: unready } }
   - { id: unready }
   - { id: again, waitFor: { like: { target: pod/menu-1, ready: true } } }
   - { id: hang, waitFor: { like: { target: pod/menu-2, ready: true, has: { status: { containerStatuses: [{ restartCount: { $atLeast: 1 } }] } } }, stableFor: 5s } }
   - id: without
     picture: [pod/customer, service/web, probes]
-    controls: []
     waitFor:
       like: { target: deployment/web, has: { spec: { template: { metadata: { annotations: { $has: restartedAt } } } } } }
       and: [{ reach: { from: pod/customer, to: "http://web/", status: 200 } }]
@@ -86,7 +85,7 @@ steps:
   - id: fix
     goals: [patient]
     waitFor: { like: { target: deployment/web, ready: true }, stableFor: 12s }
-    marks: { at: deployment/web, en: liveness kills it too soon, es: liveness lo mata antes }
+    marks: { at: deployment/web, en: the probe gives it no time to start, es: la sonda no le deja arrancar }
   - { id: debrief }
 goals:
   probed:
