@@ -226,7 +226,7 @@ test('the scene of the sandbox is said when it changes, with what a selector has
   expect(said()).toMatch(/node-\d: pods? .*solo/);
   expect(await enters('echo nothing')).toBe('nothing\n');
   expect(await enters('kubectl get pods -l app=web')).toMatch(
-    /app=web: 2 of 3 pods\. Highlighted: pods \w{5} and \w{5}\.\n$/,
+    /app=web picks 2 of 3 pods\. Highlighted: pods \w{5} and \w{5}\.\n$/,
   );
   expect(await enters('kubectl expose deployment web --port=80; sleep 3')).toMatch(
     /Service web leads to pods \w{5} and \w{5}\./,

@@ -49,7 +49,7 @@ export interface Thing extends State {
   readonly isMissing?: boolean | undefined;
   /** The most important detail of each kind comes first. */
   readonly details: readonly Detail[];
-  /** Of a workload that keeps a number of pods running. */
+  /** Of a workload that keeps a number of pods running, and of a Job. */
   readonly tally?: Tally | undefined;
 }
 
@@ -58,6 +58,8 @@ export interface Tally {
   readonly ready: number;
   /** It has a further pod that is neither Ready nor leaving. */
   readonly hasUnready: boolean;
+  /** Of a Job: `ready` counts the pods that have succeeded. */
+  readonly countsCompletions?: true;
 }
 
 /** | kind | name | value | word |
@@ -108,6 +110,8 @@ export interface Detail {
   readonly share?: number | undefined;
   /** If `share` is only reserved, the part of the same gauge that is in use, 0…1. */
   readonly usedShare?: number | undefined;
+  /** What the three parts of such a gauge stand for. A medium with the room draws it in the place of the value and the word. */
+  readonly legend?: Readonly<Record<'free' | 'reserved' | 'used', Pick<Detail, 'name' | 'value'>>> | undefined;
   /** Its past, as one row of a chart. */
   readonly bars?: Bars | undefined;
   /** It has a value that is never drawn. Dots stand in its place. */

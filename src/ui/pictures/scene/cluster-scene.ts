@@ -101,7 +101,7 @@ export interface ByNodeScene extends Arranged {
   /** At most six. Of a larger cluster, the last stands for all others. */
   readonly nodes: readonly NodeBox[];
   readonly plane: ControlPlane;
-  /** The components are no subject yet, and none is in trouble. The control plane is then one box, and a node shows no parts. */
+  /** The components are no subject yet, and none is in trouble. The control plane is then one box, and a node shows only the parts that the scene points at. */
   readonly isClosed: boolean;
   /** Things that are on no node, the most important first: workloads without their pods, settings, claims, add-ons, a project's programs. */
   readonly objects: readonly Thing[];
@@ -129,10 +129,12 @@ export interface Attention {
   readonly followsChange?: true;
   /** The labels that the last command's selector has matched, as `app=web`. They are ticked on every pod that has them. */
   readonly picked: readonly string[];
-  /** What the last command has asked for and found, such as `app=web and env=prod: 1 of 4 pods`; may be empty. */
+  /** What the last command has asked for and found, such as `the selector app=web picks 1 of 4 pods: web`; may be empty. */
   readonly caption: string;
   /** The key of the node to which the API server has passed the last command on, as it does with `exec` and `logs`. */
   readonly calledNode?: string | undefined;
+  /** The key of the pod that this node's kubelet has reached for it. */
+  readonly calledPod?: string | undefined;
 }
 
 /** A code span of the step's text, and the keys of the things that it names. */

@@ -3,7 +3,7 @@
 import type { Thing } from '../facts/thing.ts';
 import { type ClusterScene, thingsOf } from './cluster-scene.ts';
 
-/** A closed control plane is one box, and its nodes show no parts. */
+/** A closed control plane is one box, and its nodes at most name their kubelets. */
 export function drawnThingsOf(scene: ClusterScene): Thing[] {
   const things = thingsOf(scene);
   if (scene.kind !== 'byNode' || !scene.isClosed) return things;

@@ -10,7 +10,7 @@ test('the pods that a selector has deleted keep their places and their ticks unt
   const gone = () => [...tutor.screen().matchAll(/◌ (\S+)/g)].map(([, name]) => name);
   await tutor.run('kubectl delete pods -l env=test; sleep 30');
   expect(gone()).toEqual(['menu', 'web-test']);
-  expect(tutor.screen()).toMatch(/✓ env=test.*✓ env=test.*env=test: 2 of 4 pods/s);
+  expect(tutor.screen()).toMatch(/✓ env=test.*✓ env=test.*env=test picks 2 of 4 pods: menu, web-test/s);
   await tutor.run('true');
   expect(gone()).toEqual([]);
 });
@@ -25,7 +25,10 @@ test('a selector lights its pods until the next step, whose text has their names
     ['cache', 'menu', 'web', 'web-test'].filter((name) => tutor.frame().join('\n').includes(litName(name)));
   expect(lit()).toEqual([]);
   await tutor.run('kubectl get pods -l app=web');
-  expect([lit(), tutor.screen()]).toEqual([['web', 'web-test'], expect.stringContaining('app=web: 2 of 4 pods')]);
+  expect([lit(), tutor.screen()]).toEqual([
+    ['web', 'web-test'],
+    expect.stringContaining('app=web picks 2 of 4 pods: web, web-test'),
+  ]);
   for (const _ of ['show the labels', 'try a selector']) {
     await tutor.run('kubectl get pods');
     expect(lit()).toHaveLength(4);

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { drawByNode } from '../../../../src/ui/ink/scene/by-node/draw-by-node.ts';
 import { asciiLine, createTheme } from '../../../../src/ui/ink/theme.ts';
-import { broken, type Component, warning } from '../../../../src/ui/pictures/facts/thing.ts';
+import { broken, type Component, warning, working } from '../../../../src/ui/pictures/facts/thing.ts';
 import { wayOfCall } from '../../../../src/ui/pictures/scene/attention/pod-call.ts';
 import { type ByNodeScene, type Note, thingsOf } from '../../../../src/ui/pictures/scene/cluster-scene.ts';
 import { cells } from '../../../../src/ui/words/line.ts';
@@ -89,14 +89,41 @@ test('a room that is too low for the nodes has no picture', () => {
   expect(drawByNode(website(), { width: 78, height: 4, theme })).toEqual([]);
 });
 
-test('the way of `logs` leads from kubectl to the node of its pod, if the step shows that command', () => {
+test('the way of `logs` leads from kubectl past the kubelet to its pod, if the step shows that command', () => {
   const scene = machines({ isClosed: true, askedDetails: ['container'] });
   const call = { verb: 'logs', pod: scene.nodes[0]?.pods.listed[0]?.key ?? '' };
   expect(wayOfCall(call, scene, '$ sh crash.sh')).toBeUndefined();
   const attention = { ...scene.attention, ...wayOfCall(call, scene, '$ kubectl logs web') };
   expect(drawn({ ...scene, attention }, 8)).toMatch(
-    /╰─+▴─+╯.*\n +┗━+╋─+╯\nyou ── kubectl ━+▸ .*\nlogs: kubectl → control plane → node-1 → j424v$/,
+    /┃▸● …j424v.*\n(┃.*\n)+┗ kubelet ━+┳─+╯ ╰─.*\n +┗━+╋─+╯\nyou ── kubectl ━+▸ .*\nlogs: kubectl → control plane → kubelet on node-1 → container in …j424v$/,
   );
+});
+
+test('beside a closed control plane, a node shows the program that the text names, and no other', () => {
+  const scene = machines({ isClosed: true });
+  expect(drawn(scene, 7)).not.toContain('kubelet');
+  const named = scene.nodes.flatMap(({ parts }) =>
+    parts.filter(({ name }) => name === 'kubelet').map(({ key }) => key),
+  );
+  const picture = drawn({ ...scene, attention: { ...scene.attention, named } }, 7);
+  expect(picture.match(/kubelet|proxy/g)).toEqual(['kubelet', 'kubelet', 'kubelet']);
+});
+
+test('pods that share a row say once the details that they all have', () => {
+  const withUse = (name: string, use: string) =>
+    web(name, 'ready', { details: [detail('resource', 'requests', '100m CPU'), detail('resource', 'uses', use)] });
+  const own = [withUse('aaaaa', '40Mi'), withUse('bbbbb', '40Mi'), withUse('ccccc', '50Mi')];
+  const scene = machines({ isClosed: true, nodes: [node('node-1', own)], askedDetails: ['resource'] });
+  expect(drawn(scene, 6, 78, { form: 0 })).toMatch(
+    /…aaaaa {2}● …bbbbb {2}● …ccccc +│\n│ {3}each: requests 100m CPU +│/,
+  );
+});
+
+test('the sign of a pod that starts has its word beside it, or else below the picture', () => {
+  const starting = web('cnvzx', 'starting', working('ContainerCreating'));
+  expect(drawn(website([[starting], [], []]), 7)).toContain('◐ …cnvzx starting');
+  const crowded = website([[web('aaaaa'), web('bbbbb'), starting], [], []]);
+  expect(drawn(crowded, 7, 78, { form: 0 })).toMatch(/◐ …cnvzx.*\n◐ ContainerCreating$/s);
 });
 
 test('six rows show where pods pile up, and then why', () => {
@@ -155,10 +182,15 @@ test('a node shows what is reserved on it, also in the fewest rows', () => {
   for (const height of [5, 7, 12]) expect(drawn(scene, height)).toContain('3.1 of 4');
 });
 
-test('the gauge of a node tells what is used from what is only reserved', () => {
-  const load = detail('resource', 'cpu', '2 of 4', { share: 0.5, usedShare: 0.1 });
+test('the gauge of a node tells what is used from what is only reserved, and explains its signs', () => {
+  const legend = {
+    used: { name: 'used', value: '0.4' },
+    reserved: { name: 'reserved', value: '2' },
+    free: { name: 'free', value: '2' },
+  };
+  const load = detail('resource', 'cpu', '2 of 4', { share: 0.5, usedShare: 0.1, legend });
   const scene = machines({ nodes: [node('node-1', [], { details: [load] })], askedDetails: ['resource'] });
-  expect(drawn(scene, 8)).toMatch(/ █{2}▒{9}░{11} 2 of 4/);
+  expect(drawn(scene, 8)).toMatch(/ █{2}▒{6}░{7} +█ used 0.4 +▒ reserved 2 +░ free 2/);
 });
 
 test('a value that is never drawn has dots in its place', () => {

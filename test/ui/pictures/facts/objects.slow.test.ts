@@ -196,7 +196,7 @@ test('a restart loses the changes to a file of the image, and not the file', asy
   await run(`kubectl exec web -- sh -c 'echo Luna > ${page}'`);
   expect(inPod('web', 'file')).toEqual([`${page}=Luna`]);
   await run('kubectl exec web -- nginx -s stop');
-  expect(inPod('web', 'file')).toEqual([`${page} (changes lost)`]);
+  expect(inPod('web', 'file')).toEqual([`${page} (lost its changes at the restart)`]);
 });
 
 test('a claim that is not bound leads to the volume that it is meant for, without a link', async () => {

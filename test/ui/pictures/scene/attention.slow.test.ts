@@ -36,7 +36,7 @@ function sceneOfAll(world: World): ByOwnerScene {
     .filter(({ metadata: { name, namespace } }) => !/^kube/.test(namespace ?? '') && !/^(kube|default)/.test(name));
   const thingOf = (key: string, details: Detail[] = []): Thing => ({
     ...good(''),
-    ...{ key, shape: 'other', kind: '', name: key, details },
+    ...{ key, shape: 'other', kind: '', name: key.replace(/.*\//, ''), details },
   });
   const labelsOf = (labels = {}) =>
     Object.entries<string>(labels).map(([name, value]): Detail => ({ kind: 'label', name, value }));
@@ -84,9 +84,9 @@ test.each([
   ['kubectl get pods', 'pod/menu-* pod/menu-* pod/web pod/web-test'],
   ['kubectl get pod web -o yaml', 'pod/web'],
   ['kubectl get deploy,svc -o name', 'deployment/menu service/menu'],
-  ['kubectl get pods -l app=web,env=prod', 'pod/web | app=web and env=prod: 1 of 4 pods'],
-  ['selector=env; kubectl get pods -l "$selector in (test,qa)" -o name', 'pod/web-test | env in (qa,test): 1 of 4 pods'],
-  ['kubectl get pods -l app=none', '| app=none: 0 of 4 pods'],
+  ['kubectl get pods -l app=web,env=prod', 'pod/web | the selector app=web,env=prod picks 1 of 4 pods: web'],
+  ['selector=env; kubectl get pods -l "$selector in (test,qa)" -o name', 'pod/web-test | the selector env in (qa,test) picks 1 of 4 pods: web-test'],
+  ['kubectl get pods -l app=none', '| the selector app=none picks 0 of 4 pods'],
   ['kubectl get pods -l app=web --field-selector metadata.name=web', 'pod/web'],
   ['timeout 2 kubectl get pod web --watch-only & sleep 1', ''],
   ['kubectl describe deployment menu', 'deployment/menu'],
@@ -144,7 +144,7 @@ test('the light and the caption go with their facts, and a script lights nothing
   const { lit, shell, type } = open();
   await type('kubectl get pods -l app=web', '');
   await shell.runScript('kubectl get services');
-  expect(lit()).toBe('pod/web pod/web-test | app=web: 2 of 4 pods');
+  expect(lit()).toBe('pod/web pod/web-test | the selector app=web picks 2 of 4 pods: web, web-test');
   await shell.runScript('kubectl label pod web app-');
   expect(lit()).toBe('pod/web-test');
   await shell.runScript('kubectl delete pod web-test --now; kubectl run web-test --image=nginx:1.27 -l app=web');

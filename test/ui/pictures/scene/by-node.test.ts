@@ -39,6 +39,7 @@ test('a node has what its pods reserve and what they use, and a pod that fits no
   const full = await cpu();
   expect(full.share).toBeCloseTo(share + 3 / 4);
   expect(full.usedShare).toBeCloseTo(usedShare + 0.4 / 4);
+  expect(full.legend).toMatchObject({ reserved: { value: '3' }, free: { value: '1' } });
   expect(full.waiting).toContainEqual({ kind: 'resource', name: 'requests', value: '1500m CPU' });
   expect((await cpu(true)).usedShare).toBeUndefined();
 });

@@ -50,9 +50,10 @@ test('nodes show their taints and the labels that a DaemonSet selects by', async
     ['taint node-role.kubernetes.io/control-plane NoSchedule'],
   ]);
   expect(asked.objects.map(placementOf)).toEqual([['nodeSelector disk=ssd', 'tolerates team=a']]);
-  expect(drawn(asked, 9)).toMatch(/taint team=b .* taint .*\n.*disk=ssd .* …control-plane/);
+  expect(drawn(asked, 9)).toMatch(/│ taint: +│.*\n.*taint team=b .*│ …control-plane │.*\n.*disk=ssd/);
   expect(drawn(asked, 5)).toMatch(/taint team=b .* …control-plane/);
-  expect(drawn(asked, 9)).toContain('DaemonSet agent · 1/1  +1 that would not be replaced');
+  expect(drawn(asked, 9)).toContain('DaemonSet agent · wants 1, has 1  1 more stays despite a taint');
+  expect(drawn(asked, 9)).toMatch(/● agent-…\w{5}/);
   const [unasked, secret] = [await scene([]), await scene(['taints'], true)];
   expect([...unasked.nodes, ...unasked.objects].map(placementOf)).toEqual([[], [], [], []]);
   expect([...secret.nodes, ...secret.objects].map(placementOf)).toEqual([...Array(4).fill(['taints: ?']), []]);

@@ -26,7 +26,7 @@ export function drawFlights(sketch: Sketch, traffic: TrafficView | undefined): v
   if (!traffic?.replayed) drawTrip(sketch);
 }
 
-/** The way of `exec` or `logs`, from kubectl through the API server to the pod's node. */
+/** The way of `exec` or `logs`, from kubectl through the API server to the pod's node, and along its frame past the kubelet to the pod. */
 function drawCall(sketch: Sketch): void {
   const { attention, nodes } = sketch.scene;
   const node = nodes.find(({ key }) => key === attention.calledNode);
@@ -34,7 +34,11 @@ function drawCall(sketch: Sketch): void {
   const [there = [], back = []] = ['laptop', node.name].map((id) => cellsAlong(sketch.ways.get(id) ?? []));
   const way = [...there, ...back.toReversed()];
   highlight(sketch, way, 'accent');
-  drawHead(sketch, way, 'accent');
+  const [door, pod] = [back[0], sketch.sheet.areas.get(attention.calledPod ?? '')];
+  if (door && pod && sketch.scene.isClosed) {
+    highlight(sketch, cellsAlong([door, { x: pod.x - 2, y: door.y }, { x: pod.x - 2, y: pod.y }]), 'accent');
+    sketch.sheet.put(pod.x - 1, pod.y, '▸', 'accent');
+  } else drawHead(sketch, way, 'accent');
 }
 
 function drawMessages(sketch: Sketch, traffic: TrafficView): void {

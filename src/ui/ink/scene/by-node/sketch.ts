@@ -9,8 +9,8 @@ import type { Words } from './words.ts';
 export interface NodeBrush extends Brush {
   readonly scene: ByNodeScene;
   readonly words: Words;
-  /** The pods belong to several workloads, so their names say which. */
-  readonly isMixed?: boolean;
+  /** The names of the pods begin with their workloads. */
+  readonly hasGroups?: boolean;
 }
 
 /** The things and details whose words stand in the picture. */

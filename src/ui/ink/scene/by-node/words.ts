@@ -10,6 +10,7 @@ const en = {
   byAddress: 'by IP',
   pods: (count: number) => (count === 1 ? '1 pod' : `${count} pods`),
   withoutNode: 'without a node:',
+  each: 'each:',
   you: 'you',
   on: 'on',
   roles: {
@@ -30,6 +31,7 @@ const es: Words = {
   byAddress: 'por IP',
   pods: (count) => (count === 1 ? '1 pod' : `${count} pods`),
   withoutNode: 'sin nodo:',
+  each: 'cada uno:',
   you: 'tú',
   on: 'en',
   roles: {

@@ -10,9 +10,10 @@ import { type Brush, stateStyles } from './look.ts';
 import { firstThatFits, isEmpty, type Phrase, padded, type Span, separated, space, span, twoSpaces } from './phrase.ts';
 
 const gaugeWidth = 6;
-/** A gauge of two levels is this long, if its row may be `wideRow` cells wide. */
-const longGaugeWidth = 22;
-const wideRow = 72;
+/** A gauge with a legend. */
+const longGaugeWidth = 15;
+/** The figures of a legend stand in columns, `1.6` above `264Mi`. */
+const figureWidth = 5;
 const barLevels = '▁▂▃▄▅▆▇█';
 /** `180%` */
 const loadWidth = 4;
@@ -46,8 +47,10 @@ export function detailOf(detail: Detail, brush: Brush, widest = widestDetail): P
   const style = health !== undefined && hasTrouble(detail) ? stateStyles[health] : 'dim';
   const signStyle = isPicked(detail, brush.scene) ? 'accent' : health && stateStyles[health];
   const sign = [span(textOfDetail(detail, brush.scene).sign, signStyle)];
-  const forms = formsOf(detail, brush, widest);
-  const remark = detail.kind === 'field' && word !== '' && !detail.isUnknown ? `(${word})` : word;
+  const forms = formsOf(detail, brush);
+  // Without brackets, `1 restart` would read as a part of the image's tag.
+  const remark =
+    (detail.kind === 'field' || detail.kind === 'container') && word !== '' && !detail.isUnknown ? `(${word})` : word;
   const worded = forms.map((form) => separated([sign, form, [span(remark, style)]]));
   const bare = forms.map((form) => separated([sign, form]));
   // The word of a trouble matters more than the rest of the row, and a container's restarts more than its image.
@@ -57,9 +60,24 @@ export function detailOf(detail: Detail, brush: Brush, widest = widestDetail): P
       ? [...first, ...worded, ...bare]
       : worded.flatMap((each, at) => [each, bare[at]]);
   return firstThatFits(
-    order.filter((form) => form !== undefined),
+    [gaugeWithLegend(detail), ...order].filter((form) => form !== undefined),
     widest,
   );
+}
+
+/** `cpu    █▒▒▒░░░░  █ used 0.03   ▒ reserved 1.6    ░ free 2.4` */
+function gaugeWithLegend(detail: Detail): Phrase | undefined {
+  const { legend, name, share } = detail;
+  if (!legend || share === undefined) return undefined;
+  const key = (sign: Phrase, part: typeof legend.used) =>
+    separated([sign, [span(part.name, 'dim')], padded([span(part.value)], figureWidth)]);
+  const gauge = separated([padded([span(name)], nameWidth), gaugeOf(share, detail, longGaugeWidth)]);
+  const keys = [
+    key([span('█', 'info')], legend.used),
+    key([span('▒', 'info')], legend.reserved),
+    key([span('░', 'dim')], legend.free),
+  ];
+  return separated([gauge, ...keys], twoSpaces);
 }
 
 /** A value is faint unless it is named here. */
@@ -76,8 +94,8 @@ const valueStyles: Readonly<Partial<Record<DetailKind, Style | undefined>>> = {
 };
 
 /** @returns the detail without its sign and its word, the longest form first */
-function formsOf(detail: Detail, brush: Brush, widest: number): Phrase[] {
-  const { health, kind, share, usedShare } = detail;
+function formsOf(detail: Detail, brush: Brush): Phrase[] {
+  const { health, kind, share } = detail;
   if (kind === 'load') return loadForms(detail, brush);
   const { joint, lead, name, shortValue, value } = textOfDetail(detail, brush.scene);
   const state = health === 'off' ? 'dim' : health && hasTrouble(detail) ? stateStyles[health] : undefined;
@@ -85,11 +103,9 @@ function formsOf(detail: Detail, brush: Brush, widest: number): Phrase[] {
   const bare = [span(name, state)];
   const named = kind === 'container' ? [span('‹', 'border'), ...bare, span('›', 'border')] : bare;
   if (kind === 'resource') {
-    const isLong = usedShare !== undefined && widest >= wideRow;
-    const gauge = share === undefined ? [] : gaugeOf(share, detail, isLong ? longGaugeWidth : gaugeWidth);
+    const gauge = share === undefined ? [] : gaugeOf(share, detail);
     const figures = [span(value, state)];
-    const whole = separated([isLong ? padded(named, nameWidth) : named, gauge, figures]);
-    return [whole, separated([named, figures]), separated([named, gauge])];
+    return [separated([named, gauge, figures]), separated([named, figures]), separated([named, gauge])];
   }
   const style = kind in valueStyles ? (state ?? valueStyles[kind]) : 'dim';
   const forms = [value, shortValue].map((text) =>

@@ -139,11 +139,13 @@ function loadsOf(machines: Machines, node: Node | undefined): Detail[] {
     const shareOf = (amount: number) => Math.min(1, amount / (size || 1));
     const load: Detail = { kind: 'resource', name, value, word: words.reserved, share: shareOf(requested) };
     if (!usage) return load;
-    return {
-      ...load,
-      word: words.reservedAndUsed(textOf(Math.ceil(usage[name] / 10) * 10)),
-      usedShare: shareOf(usage[name]),
+    const legend = {
+      used: { name: words.used, value: textOf(Math.ceil(usage[name] / 10) * 10) },
+      reserved: { name: words.reserved, value: textOf(requested) },
+      free: { name: words.free, value: textOf(Math.max(0, size - requested)) },
     };
+    const word = `${words.reserved}, ${legend.used.value} ${words.used}`;
+    return { ...load, word, usedShare: shareOf(usage[name]), legend };
   });
 }
 

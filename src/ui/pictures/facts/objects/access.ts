@@ -152,7 +152,7 @@ function placesFor(subject: Subject, question: Question, user: string, home: str
     return [{ ...unnamed('binding', 'ClusterRoleBinding', user), ...emptyPlace(words.missing) }];
   const place = unnamed('binding', 'RoleBinding', user);
   if (isTyped && namespace && namespace !== home)
-    return [{ ...place, ...emptyPlace(words.noneIn(excerptOf(namespace))) }];
+    return [{ ...place, ...broken(words.noneIn(excerptOf(namespace))), isMissing: true }];
   const missing = { ...place, ...(allowed ? absenceOf(subject, place.key) : emptyPlace(words.missing)) };
   if (!isBuilding(subject)) return [missing];
   const role = all(subject.world, 'Role', namespace).find(({ rules }) => rulesAllow(rules ?? [], requestOf(question)));

@@ -221,6 +221,7 @@ function jobOf(subject: Subject, job: Job): Owner {
     health,
     word: `${job.status?.succeeded ?? 0}/${completions}`,
     wanted: completions,
+    tally: { wanted: completions, ready: job.status?.succeeded ?? 0, hasUnready: false, countsCompletions: true },
     pods,
     details: [...(status ? [printedRemark(status, health)] : []), ...detailsOfTemplate(template.spec)],
   };

@@ -2,24 +2,27 @@
 
 import type { PodCall } from '../../subject/last-command.ts';
 import type { Attention, ClusterScene } from '../cluster-scene.ts';
+import { drawnNameOf } from '../signs.ts';
+import { attentionWords } from './words.ts';
 
 export function wayOfCall(
   call: PodCall | undefined,
   scene: ClusterScene,
   stepText: string,
-): Pick<Attention, 'calledNode' | 'caption'> | undefined {
+): Pick<Attention, 'calledNode' | 'calledPod' | 'caption'> | undefined {
   if (!call || scene.kind !== 'byNode' || !scene.askedDetails.includes('container')) return undefined;
   if (!stepText.includes(`kubectl ${call.verb} `)) return undefined;
+  const words = attentionWords[scene.language];
   for (const node of scene.nodes) {
     const pod = node.pods.listed.find(({ key, lifecycle }) => key === call.pod && lifecycle !== 'gone');
     if (!pod) continue;
     const way = [
       scene.plane.you.name,
       scene.isClosed ? 'control plane' : scene.plane.apiServer.name,
-      node.name,
-      pod.name,
+      words.kubeletOn(node.name),
+      words.containerIn(drawnNameOf(pod)),
     ];
-    return { calledNode: node.key, caption: `${call.verb}: ${way.join(' → ')}` };
+    return { calledNode: node.key, calledPod: pod.key, caption: `${call.verb}: ${way.join(' → ')}` };
   }
   return undefined;
 }

@@ -16,6 +16,9 @@ type Picked = Pick<Attention, 'caption' | 'picked'>;
 
 const nothing: Picked = { caption: '', picked: [] };
 
+/** It fits one row of 80 columns. */
+const longestCaption = 76;
+
 const counters = new WeakMap<Selection, (state: KernelState) => { readonly found: number; readonly total: number }>();
 
 export function pickedBy(command: LastCommand | undefined, things: readonly Thing[], subject: Subject): Picked {
@@ -38,9 +41,21 @@ export function pickedBy(command: LastCommand | undefined, things: readonly Thin
   const labels = ofKind
     .flatMap(({ details }) => details)
     .flatMap(({ kind, name, value }) => (kind === 'label' && isPicked(name, value) ? `${name}=${value}` : []));
-  const asked = parts.map(formatSelector).join(words.and);
+  // A total that includes things which are not drawn would contradict the picture.
+  const hasTotal = total <= ofKind.length;
+  const noun = (hasTotal ? total : found) === 1 ? kind.singular : kind.plural;
+  const count = words.picked(
+    formatSelector(selection.selector),
+    hasTotal ? words.shareOf(found, total) : `${found}`,
+    noun,
+  );
+  // The light on a picked thing is a colour, so the caption names it too. The end of a generated name would say nothing.
+  const names = ofKind
+    .filter(({ key, name }) => key.endsWith(`/${name}`) && (command.read.has(key) || command.changed.has(key)))
+    .map(({ name }) => name);
+  const named = `${count}: ${names.join(', ')}`;
   return {
-    caption: words.picked(asked, found, total, total === 1 ? kind.singular : kind.plural),
+    caption: found > 0 && names.length === found && named.length <= longestCaption ? named : count,
     picked: kind.singular === 'pod' ? [...new Set(labels)] : [],
   };
 }

@@ -21,7 +21,9 @@ export function withAttention<Scene extends ClusterScene>(scene: Scene, subject:
   const things = drawnThingsOf(scene);
   const command = commandOfStep(subject);
   const keys = [...new Set(things.map(({ key }) => key))];
-  const mentions = mentionsIn(focus?.stepText ?? '', things);
+  // A node's kubelet comes into sight when the text names it.
+  const parts = scene.kind === 'byNode' ? scene.nodes.flatMap((node) => node.parts) : [];
+  const mentions = mentionsIn(focus?.stepText ?? '', [...things, ...parts.filter(({ name }) => name === 'kubelet')]);
   const attention = {
     ...scene.attention,
     read: keys.filter((key) => isStillTrue(command?.read.get(key), world)),

@@ -54,7 +54,10 @@ export function contentsOf(subject: View, callers: readonly Caller[]): Contents 
     ...ofChosen.flatMap((target) => podsOfEntry(world, target)),
     ...(isStage ? [] : addons.flatMap((addon) => podsOfWorkload(world, addon))),
   ].filter(({ metadata: { name, namespace = '' }, spec }) => !isPart({ name, namespace, node: spec.nodeName ?? '' }));
-  const showsAll = !focus || isStage || namedOf(subject).length === 0 || named.length + pods.length === 0;
+  // Other pods would come and go while the learner makes or replaces the subject.
+  const awaitsPods = focus?.lesson.mode === 'learn' && chosen.some((target) => /^(pod|deployment)\//.test(target));
+  const showsAll =
+    !focus || isStage || namedOf(subject).length === 0 || (named.length + pods.length === 0 && !awaitsPods);
   // The talk and the first screen are about the components, and name no object but their website's Service.
   const showsObjects = !isStage || focus?.lesson.demo !== undefined;
   const isVisitor = (target: string) => callers.some(({ visitor }) => visitor.key === target);

@@ -6,6 +6,7 @@ import {
   type Copy,
   isFault,
   isTrouble,
+  type NodeBox,
   type Pod,
   type State,
   type Thing,
@@ -18,12 +19,20 @@ export function componentsOf({ apiServer, controllers, etcd, scheduler }: Contro
   return [apiServer, etcd, scheduler, controllers].flatMap((each) => [each, ...each.copies]);
 }
 
-/** Whether the pods with generated names belong to several workloads. If not, their names need no beginning. */
-export function hasMixedPods({ nodes, plane }: ByNodeScene): boolean {
+/** Whether a generated name needs its workload: there are several, or a first lesson has no Service above the nodes that says whose pods these are. */
+export function needsGroups({ entrances, isClosed, isWayPassing, nodes, objects, plane }: ByNodeScene): boolean {
+  if (isClosed && (isWayPassing || entrances.length === 0) && objects.some(({ shape }) => shape === 'owner'))
+    return true;
   const groups = [...nodes.map(({ pods }) => pods), plane.waiting].flatMap(({ listed }) =>
     listed.map(({ group }) => group),
   );
   return new Set(groups.filter((group) => group !== '')).size > 1;
+}
+
+/** Beside a closed control plane, a node shows only its kubelet, if the step's text names it or the last command has passed it. */
+export function partsInSight({ key, parts }: NodeBox, { attention, isClosed }: ByNodeScene): readonly Thing[] {
+  const isCalled = ({ name }: Thing) => name === 'kubelet' && attention.calledNode === key;
+  return isClosed ? parts.filter((part) => attention.named.includes(part.key) || isCalled(part)) : parts;
 }
 
 /** An empty place is a fault, unless nothing has been there yet. */

@@ -9,6 +9,7 @@ import {
   type Visit,
   type Visitor,
 } from '../../facts/thing.ts';
+import { partsInSight } from '../by-node/signs.ts';
 import {
   type ByNodeScene,
   type ClusterScene,
@@ -158,9 +159,9 @@ function byNodeSentences(speaker: Speaker, scene: ByNodeScene): string[] {
   const { dns, entrances, isClosed, nodes, objects, plane, proxy } = scene;
   const nameOf = ({ group, name }: Pod) => `${group} ${name}`.trim();
   const pods = [...nodes.flatMap((node) => node.pods.listed), ...plane.waiting.listed];
-  const parts = isClosed
-    ? []
-    : nodes.flatMap((node) => node.parts.map((part) => ({ ...part, name: node.name, kind: part.name })));
+  const parts = nodes.flatMap((node) =>
+    partsInSight(node, scene).map((part) => ({ ...part, name: node.name, kind: part.name })),
+  );
   const components = isClosed ? [] : [plane.apiServer, plane.etcd, plane.scheduler, plane.controllers];
   const onHosts = (what: string) => (hosts: readonly Thing[]) =>
     words.on(

@@ -1,6 +1,7 @@
 /** A node is a box around its pods, with its programs below them. */
 
 import { isFault, isTrouble, type NodeBox, type Pods, type Thing } from '../../../pictures/facts/thing.ts';
+import { partsInSight } from '../../../pictures/scene/by-node/signs.ts';
 import { byNodeWords } from '../../../pictures/scene/by-node/words.ts';
 import type { ByNodeScene } from '../../../pictures/scene/cluster-scene.ts';
 import { glyphs } from '../../../words/health.ts';
@@ -15,7 +16,8 @@ import { isPointedAt, type NodeContext } from './form.ts';
 const mostInRow = 4;
 
 /** The boxes have one height. Many nodes stand in two rows. */
-export function nodesPiece(context: NodeContext, { isClosed, nodes }: ByNodeScene, width: number): Piece {
+export function nodesPiece(context: NodeContext, scene: ByNodeScene, width: number): Piece {
+  const { nodes } = scene;
   const gap = context.isTight ? 5 : 14;
   const columns = nodes.length > mostInRow ? Math.ceil(nodes.length / 2) : nodes.length;
   const share = Math.floor((width - gap * (columns - 1)) / Math.max(1, columns));
@@ -24,7 +26,7 @@ export function nodesPiece(context: NodeContext, { isClosed, nodes }: ByNodeScen
   const showsGroup = context.level.pods === 'names' && (groups.size > 1 || !context.isLarge);
   const compared = { ...context, comparedPods: nodes.flatMap(({ pods }) => pods.listed) };
   const boxesOf = (least: number) =>
-    nodes.map((node) => nodeBox(compared, node, { width: least, isClosed, showsGroup }));
+    nodes.map((node) => nodeBox(compared, node, { width: least, parts: partsInSight(node, scene), showsGroup }));
   const equal = boxesOf(share);
   // A node that needs more than its share, as for a taint, takes it from the others.
   const excesses = equal.map((box) => box(0).width - share).filter((excess) => excess > 0);
@@ -42,12 +44,12 @@ export function nodesPiece(context: NodeContext, { isClosed, nodes }: ByNodeScen
 
 interface NodeRoom {
   readonly width: number;
-  readonly isClosed: boolean;
+  readonly parts: readonly Thing[];
   readonly showsGroup: boolean;
 }
 
 /** @returns the node's box for a least height */
-function nodeBox(context: NodeContext, node: NodeBox, { isClosed, showsGroup, width }: NodeRoom) {
+function nodeBox(context: NodeContext, node: NodeBox, { parts, showsGroup, width }: NodeRoom) {
   const inner = width - 2 * marginOf(context);
   const pods = within(podsPiece(context, node.key, podsOf(node), inner, { showsGroup }), roomForPods(context), 0.5, 0);
   const state = isTrouble(node) || node.isMissing ? statePiece(node, inner) : nothing;
@@ -57,10 +59,10 @@ function nodeBox(context: NodeContext, node: NodeBox, { isClosed, showsGroup, wi
   const leavesMiddle = node.pods.total === 0 || row([state, controls], 8).width < inner / 2;
   const isStateBeside = leavesMiddle && row([name, state, controls], 12).width <= inner;
   const upper = stack([pods, isStateBeside ? nothing : state, ownDetailsPiece(context, node, inner)], 4);
-  const parts = isClosed ? nothing : partsPiece(context, node, inner);
+  const programs = partsPiece(context, parts, inner);
   const options = { width, title: name, corner: row([isStateBeside ? state : nothing, controls], 8) };
   const boxed = (room: number) =>
-    boxPiece(context, node, stack([within(upper, { height: room }, 0.5, 0), parts], 6), options);
+    boxPiece(context, node, stack([within(upper, { height: room }, 0.5, 0), programs], 6), options);
   const lowest = boxed(0);
   return (height: number) => (height > lowest.height ? boxed(upper.height + height - lowest.height) : lowest);
 }
@@ -81,7 +83,8 @@ function ownDetailsPiece(context: NodeContext, node: NodeBox, width: number): Pi
 }
 
 /** Where the kubelet has a switch, a kube-proxy without one is left out while it is well. */
-function partsPiece(context: NodeContext, { parts }: NodeBox, width: number): Piece {
+function partsPiece(context: NodeContext, parts: readonly Thing[], width: number): Piece {
+  if (parts.length === 0) return nothing;
   const hasSwitch = (part: Thing) => controlsPiece(context, part).width > 0;
   const isUsual = (part: Thing) => context.form === 'whole' && (hasSwitch(part) || !parts.some(hasSwitch));
   const shown = parts.filter((part) => isUsual(part) || isFault(part) || isPointedAt(context, part.key));

@@ -15,6 +15,7 @@ import {
   padded,
   paragraph,
   placed,
+  row,
   space,
   stack,
   text,
@@ -98,7 +99,8 @@ function detailPiece(context: Context, detail: Detail, { alignment, isFirstOfKin
       if (detail.bars) return chartRowPiece(context, detail.bars, main(name), code(value));
       return value === '' ? statePiece({ health, word }, most, alignment) : code(value);
     case 'resource': {
-      const words = parts(main(name), code(value), remark);
+      const figures = detail.legend ? legendPieces(detail.legend) : [code(value), remark];
+      const words = parts(main(name), ...figures);
       return share === undefined ? words : stack([words, gaugePiece(share, detail, words.width, most)], 2);
     }
     case 'value':
@@ -144,6 +146,16 @@ function chartRowPiece({ isTight }: Context, { heights, isExcess }: Bars, name: 
     ...line,
     [value, width - value.width, height - value.height],
   ]);
+}
+
+/** Each part of a gauge as a swatch, with its word and its figure. */
+function legendPieces(legend: NonNullable<Detail['legend']>): Piece[] {
+  const swatch = space(longGauge.height, longGauge.height);
+  return (['used', 'reserved', 'free'] as const).map((part) => {
+    const { name, value } = legend[part];
+    const sample = part === 'free' ? onChip(swatch, 'gauge') : onChip(swatch, 'level', part);
+    return row([sample, text(`${name} ${value}`, 'text')], 3);
+  });
 }
 
 /** What is reserved and not in use is faint. */

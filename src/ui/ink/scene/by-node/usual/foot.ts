@@ -70,7 +70,13 @@ export function footOf(brush: NodeBrush, notes: readonly Note[], room: FootRoom)
   const widthBeside = (phrase: Phrase) => width - (isEmpty(phrase) ? 0 : widthOf([...phrase, wideGap]));
   const [trouble = []] = rowsOf(urgent, 1, width, false);
   // Beside its note, an object needs no mark.
-  const [shelf = []] = shelfOf({ ...brush, scene: { ...scene, notes: [] } }, room, widthBeside(trouble), 1);
+  const unmarked = { ...brush, scene: { ...scene, notes: [] } };
+  // Its note names it, so its name alone would only repeat that.
+  const isRepeated = (thing: Thing) =>
+    urgent.some(({ at }) => at === thing.key) &&
+    widthOf(headingOf(thing, unmarked, { isBrief: true, hasKind: true })) > widthBeside(trouble);
+  const objects = scene.objects.filter((thing) => !isRepeated(thing));
+  const [shelf = []] = shelfOf({ ...unmarked, scene: { ...unmarked.scene, objects } }, room, widthBeside(trouble), 1);
   const start = separated([shelf, trouble], wideGap);
   const [rest = []] = rowsOf(neutral, 1, widthBeside(start), false);
   return [...waiting, separated([start, rest], wideGap)];
@@ -95,7 +101,7 @@ function waitingRowsOf(brush: NodeBrush, width: number, height: number): Phrase[
   const details = detailRows(first, brush);
   const forms = [details, details.slice(0, 1), []].flatMap((shown) =>
     [...names, count].map((pods) =>
-      separated([[span(brush.words.withoutNode, 'dim')], pods, podWord(first), separated(shown, twoSpaces)]),
+      separated([separated([[span(brush.words.withoutNode, 'dim')], pods, podWord(first)]), ...shown], twoSpaces),
     ),
   );
   return [firstThatFits(forms, width)];
@@ -138,5 +144,5 @@ function inRow(thing: Thing, brush: NodeBrush, width: number, form: 'brief' | 't
   const said = form === 'whole' ? withTally(thing, brush.scene.language) : thing;
   const [head, details] = [named(said, brush, { isBrief, hasKind: true }), detailRows(thing, brush)];
   const forms = details.map((_, left) => separated([head, ...details.slice(0, details.length - left)], twoSpaces));
-  return [...forms, head].find((row) => widthOf(row) <= width) ?? named(thing, brush, { isBrief: true });
+  return [...forms, head].find((row) => widthOf(row) <= width) ?? (isBrief ? named(thing, brush, { isBrief }) : head);
 }

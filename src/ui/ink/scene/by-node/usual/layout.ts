@@ -2,7 +2,7 @@
 
 import { isFault, type NodeBox } from '../../../../pictures/facts/thing.ts';
 import { faultOnWayOf } from '../../../../pictures/scene/by-node/links.ts';
-import { componentsOf, hasMixedPods } from '../../../../pictures/scene/by-node/signs.ts';
+import { componentsOf, needsGroups } from '../../../../pictures/scene/by-node/signs.ts';
 import type { ByNodeScene } from '../../../../pictures/scene/cluster-scene.ts';
 import { plainLevel } from '../../../../pictures/scene/levels.ts';
 import { glyphs } from '../../../../words/health.ts';
@@ -47,7 +47,7 @@ export function drawUsual(scene: ByNodeScene, room: SceneRoom): Row[] {
   if (scene.nodes.length === 0 || room.width < narrowestPicture) return [];
   // Only the details that are the subject are drawn.
   const level = { ...plainLevel, details: scene.askedDetails, mostOfKind: mostDetailsOfKind };
-  const brush: NodeBrush = { scene, level, words: wordsIn[scene.language], isMixed: hasMixedPods(scene) };
+  const brush: NodeBrush = { scene, level, words: wordsIn[scene.language], hasGroups: needsGroups(scene) };
   const hasDetails = scene.askedDetails.some((kind) => kind !== 'remark');
   const columns = columnsOf(scene, room.width, hasDetails);
   const { centre, column, nodes, width } = columns;

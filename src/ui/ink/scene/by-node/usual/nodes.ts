@@ -1,7 +1,7 @@
 /** The nodes in usual print: a frame with the name and state above, the pods inside, and the node's programs below. */
 
 import { type Detail, isTrouble, type NodeBox, type Thing } from '../../../../pictures/facts/thing.ts';
-import { namesOfPart, signOfThing, withTroubleKept } from '../../../../pictures/scene/by-node/signs.ts';
+import { namesOfPart, partsInSight, signOfThing, withTroubleKept } from '../../../../pictures/scene/by-node/signs.ts';
 import { emphasisOf } from '../../../../pictures/scene/emphasis.ts';
 import { withoutPrefix } from '../../../../pictures/scene/signs.ts';
 import { shortened } from '../../../../words/shortened.ts';
@@ -38,15 +38,24 @@ function detailRowsOf(node: NodeBox, brush: NodeBrush, width: number, mostRows =
     const row = rowOf(detail);
     if (!isEmpty(row) || (detail.kind !== 'taint' && detail.kind !== 'nodeLabel')) return [{ detail, row }];
     const value = shortened(withoutPrefix(detail.value), width);
-    const rows = [rowOf({ ...detail, value: '' }), rowOf({ ...detail, name: '', value, word: '' })];
+    const rows = [
+      rowOf({ ...detail, name: `${detail.name}:`, value: '', word: '' }),
+      rowOf({ ...detail, name: '', value, word: '' }),
+    ];
     return rows.slice(Number(detail.name === '')).map((each) => ({ detail, row: each }));
   });
   return (forms.flat().length <= mostRows ? forms.flat() : forms.flatMap((rows) => rows.slice(-1))).slice(0, mostRows);
 }
 
-/** @returns the rows inside the frame. The lower edge has room for one of the node's details */
+/** Whether the last detail has two rows, which the frame must not part. */
+function endsInTwoRows(rows: readonly { readonly detail: Detail }[]): boolean {
+  return rows.length > 1 && rows.at(-1)?.detail === rows.at(-2)?.detail;
+}
+
+/** @returns the rows inside the frame. The lower edge has room for a detail of one row */
 export function rowsNeededIn(node: NodeBox, brush: NodeBrush, width: number): number {
-  const details = Math.max(0, askedDetailsOf(node, brush).length - 1);
+  const rows = detailRowsOf(node, brush, width - margins);
+  const details = endsInTwoRows(rows) ? rows.length : Math.max(0, rows.length - 1);
   return Math.max(1, rowsNeededBy(node.pods, brush, width - margins)) + details;
 }
 
@@ -55,8 +64,8 @@ export function drawNode(sketch: Sketch, node: NodeBox, area: Area, { inside, pa
   const { scene, sheet } = sketch;
   const [x, y, width] = [area.x + 2, area.y + 1, area.width - margins];
   const details = detailRowsOf(node, sketch, width, inside);
-  // Where the pods would be left with less than two rows, the last detail goes into the foot.
-  const inFoot = inside - details.length < 2 ? details.at(-1) : undefined;
+  // Where the pods would be left with too few rows, the last detail goes into the foot.
+  const inFoot = inside - details.length < (endsInTwoRows(details) ? 1 : 2) ? details.at(-1) : undefined;
   const own = details.filter((each) => each !== inFoot);
   const pods = podRowsOf(node.pods, sketch, width, inside - own.length);
   drawFrame(sheet, area, edgeOf(node, scene));
@@ -83,9 +92,12 @@ function headOf(node: NodeBox, brush: NodeBrush, width: number) {
 function drawFoot(sketch: Sketch, node: NodeBox, area: Area, hasRow: boolean, urgent: Phrase): void {
   const { scene, sheet } = sketch;
   const room = area.width - margins;
-  const tells = (part: Thing) => isTrouble(part) || part.isMissing || scene.notes.some(({ at }) => at === part.key);
+  const isNoted = (part: Thing) => scene.notes.some(({ at }) => at === part.key);
+  const tells = (part: Thing) => isTrouble(part) || part.isMissing || isNoted(part);
   const parts = node.parts.filter((part) =>
-    scene.isClosed ? tells(part) && !part.isMissing : tells(part) || isEmpty(urgent),
+    scene.isClosed
+      ? (isNoted(part) && !part.isMissing) || partsInSight(node, scene).includes(part)
+      : tells(part) || isEmpty(urgent),
   );
   const forms = [parts.length, 2, 1].flatMap((count) => {
     const kept = withTroubleKept(parts, count);

@@ -1,11 +1,21 @@
 /** The pods in a node: each with its sign and name, and its status and details beside or below them. */
-import { isFault, isTrouble, type Pod, type Pods } from '../../../../pictures/facts/thing.ts';
+import {
+  type Detail,
+  type DetailKind,
+  isFault,
+  isTrouble,
+  type Pod,
+  type Pods,
+} from '../../../../pictures/facts/thing.ts';
 import { withTroubleKept, worstOf } from '../../../../pictures/scene/by-node/signs.ts';
+import { cells } from '../../../../words/line.ts';
 import { shortened } from '../../../../words/shortened.ts';
 import { detailRows } from '../../parts/details.ts';
 import {
+  asManyAsFit,
   firstThatFits,
   flowed,
+  isEmpty,
   type Phrase,
   type Span,
   separated,
@@ -32,16 +42,31 @@ const mostNamed = 12;
 /** The sign and its space. */
 const indent = 2;
 const shortestName = 6;
+/** Of the five characters at the end of a generated name. */
+const shortestEnd = 3;
+/** From this width on, a pod's containers stand beside its name. */
+const wideNode = 60;
 
-/** `…bv8tx` while all pods belong to one workload, and else `web-…bv8tx`. */
-export function textOfPod({ group, name }: Pod, { isMixed }: NodeBrush, width = Infinity): string {
+/** `…bv8tx`, or with its workload `web-…bv8tx`. A narrow node has `web-…8tx`. */
+export function textOfPod({ group, name }: Pod, { hasGroups }: NodeBrush, width = Infinity): string {
   if (group === '' || name === '') return shortened(name, Math.max(width, shortestName));
-  return isMixed && width > shortestName + 2 ? shortened(`${group}-…${name}`, width) : `…${name}`;
+  if (!hasGroups || width <= shortestName + 2) return `…${name}`;
+  const end = width - cells(`${group}-…`);
+  return shortened(`${group}-…${end >= shortestEnd ? name.slice(-end) : name}`, width);
 }
 
 export function nameOfPod(pod: Pod, brush: NodeBrush, width = Infinity): Phrase {
   const named = (name: string) => podName({ ...pod, group: '', name }, brush, { hasRevision: true });
   return named(textOfPod(pod, brush, width - widthOf(named('x')) + 1));
+}
+
+/** kubectl's word, or the short one of a passing state if only that has room. */
+function statusOf(pod: Pod, brush: NodeBrush, width: number): Phrase {
+  const word = podWord(pod);
+  const short = isFault(pod) ? undefined : partWordsIn[brush.scene.language].shortStates[pod.lifecycle];
+  if (short === undefined) return word;
+  const isTooWide = widthOf(separated([nameOfPod(pod, brush, width), word])) > width;
+  return isTooWide ? word.map((each) => ({ ...each, text: short })) : word;
 }
 
 /** @returns the rows that the pods need. A status and a deleted pod come and go, and ask for none */
@@ -61,16 +86,40 @@ export function rowsNeededBy(pods: Pods, brush: NodeBrush, width: number): numbe
 
 /** While there is a row for each pod, they stand one below the other. Else they share rows, and those that have no room are counted. */
 export function podRowsOf(all: Pods, brush: NodeBrush, width: number, height: number): PodRows {
-  const present = all.total > height ? withoutDeleted(all) : all;
+  const whole = rowsOfAll(all, brush, width, height);
+  const living = withoutDeleted(all);
+  const hasRoom =
+    all.total <= height && all.listed.every((pod) => living.listed.includes(pod) || whole.said.includes(pod));
+  return hasRoom || living.total === all.total ? whole : rowsOfAll(living, brush, width, height);
+}
+
+function rowsOfAll(present: Pods, brush: NodeBrush, width: number, height: number): PodRows {
   const pods = { ...present, listed: withTroubleKept(present.listed, mostNamed) };
   const { listed, total } = pods;
   const isListed = total <= Math.min(listed.length, height);
   const fits = (pod: Pod) => widthOf(nameOfPod(pod, brush, width)) <= width;
-  const rows = !listed.every(fits) ? undefined : (isListed ? oneBelowOther : sideBySide)(pods, brush, width, height);
-  return rows ?? counted(pods, brush, width);
+  if (!listed.every(fits)) return counted(pods, brush, width);
+  if (isListed) return oneBelowOther(pods, brush, width, height);
+  const names = sideBySide(pods, brush, width, height);
+  if (!names) return counted(pods, brush, width);
+  return { ...names, rows: [...names.rows, ...sharedRowOf(pods, brush, width)].slice(0, height) };
 }
 
-/** A pod that was deleted a moment ago takes only a row that no other needs. */
+/** Pods that share rows have no room for their details. Those that they all have are said once: `each: requests 100m CPU`. */
+function sharedRowOf({ listed, total }: Pods, brush: NodeBrush, width: number): Phrase[] {
+  const [first] = listed;
+  if (!first || listed.length < total) return [];
+  const isShared = ({ kind, name, value, word }: Detail) =>
+    listed.every(({ details }) =>
+      details.some((each) => each.kind === kind && each.name === name && each.value === value && each.word === word),
+    );
+  const lead = [span(brush.words.each, 'dim')];
+  const shared = detailsOf({ ...first, details: first.details.filter(isShared) }, brush, width);
+  const details = asManyAsFit(shared, width - indent - widthOf(lead) - 1, twoSpaces);
+  return isEmpty(details) ? [] : [[twoSpaces, ...separated([lead, details])]];
+}
+
+/** A pod that was deleted a moment ago takes only rows that no other needs, for its name and its status. */
 function withoutDeleted(pods: Pods): Pods {
   const listed = pods.listed.filter((pod) => pod.lifecycle !== 'gone' || isTrouble(pod));
   return { ...pods, listed, total: pods.total - pods.listed.length + listed.length };
@@ -78,12 +127,13 @@ function withoutDeleted(pods: Pods): Pods {
 
 /** The spare rows go first to the status of a pod in trouble, and then to all pods in turn. */
 function oneBelowOther({ listed }: Pods, brush: NodeBrush, width: number, height: number): PodRows {
-  const entries = listed.map((pod) => ({ pod, rows: entryOf(pod, brush, width, podWord(pod)) }));
+  const entries = listed.map((pod) => ({ pod, rows: entryOf(pod, brush, width, statusOf(pod, brush, width)) }));
   const further = entries
     .flatMap(({ pod, rows }) => rows.map((row, down) => ({ row, turn: down - (isFault(pod) ? 0.5 : 0) })).slice(1))
     .toSorted((a, b) => a.turn - b.turn);
   const dropped = new Set(further.slice(height - listed.length).map(({ row }) => row));
-  return placed(entries.map(({ pod, rows }) => ({ pods: [pod], rows: rows.filter((row) => !dropped.has(row)) })));
+  const groups = entries.map(({ pod, rows }) => ({ pods: [pod], rows: rows.filter((row) => !dropped.has(row)) }));
+  return placed(groups, brush, width);
 }
 
 /** Those in trouble are the last to be left out, and the first keeps its status if that costs no other its name. */
@@ -107,7 +157,7 @@ function sideBySide({ listed, total }: Pods, brush: NodeBrush, width: number, he
           groups.push({ pods: [pod], rows: entryOf({ ...pod, details: [] }, brush, width, podWord(pod)) });
         else add(nameOfPod(pod, brush, width), [pod]);
       if (count < total) add(rest, []);
-      const whole = placed(groups);
+      const whole = placed(groups, brush, width);
       if (whole.rows.length <= height && whole.rows.every((row) => widthOf(row) <= width)) return whole;
     }
   }
@@ -122,26 +172,28 @@ function counted({ listed, total }: Pods, brush: NodeBrush, width: number): PodR
   return { rows: [firstThatFits([separated([sign, count]), count, sign], width)], rowOf: new Map(), said: [] };
 }
 
-function placed(groups: readonly { readonly pods: readonly Pod[]; readonly rows: readonly Phrase[] }[]): PodRows {
+function placed(
+  groups: readonly { readonly pods: readonly Pod[]; readonly rows: readonly Phrase[] }[],
+  brush: NodeBrush,
+  width: number,
+): PodRows {
   const rows: Phrase[] = [];
   const rowOf = new Map<string, number>();
   const said: Pod[] = [];
   for (const { pods, rows: own } of groups) {
     const [first] = pods;
     if (first) rowOf.set(first.key, rows.length);
-    if (first && own.flat().some(({ text }) => text === podWord(first)[0]?.text)) said.push(first);
+    if (first && own.flat().some(({ text }) => text === statusOf(first, brush, width)[0]?.text)) said.push(first);
     rows.push(...own);
   }
   return { rows, rowOf, said };
 }
 
-/** The pod's name with its status, its address and its other details. Its containers stand below it. What has no room goes on in the next row. */
+/** The pod's name with its status, its address and its other details. Its containers stand below it, unless the node is wide. A file begins a row. What has no room goes on in the next row. */
 function entryOf(pod: Pod, brush: NodeBrush, width: number, status: Phrase): Phrase[] {
-  const of = (isAddress: boolean) => ({
-    ...pod,
-    details: pod.details.filter(({ kind }) => (kind === 'address') === isAddress),
-  });
-  const hasContainers = brush.level.details.includes('container');
+  const detailsWhere = (isMeant: (kind: DetailKind) => boolean) =>
+    detailsOf({ ...pod, details: pod.details.filter(({ kind }) => isMeant(kind)) }, brush, width);
+  const startsBelow = brush.level.details.includes('container') && width < wideNode;
   const rows = [nameOfPod(pod, brush, width)];
   const add = (phrase: Phrase, gap?: Span) => {
     const longer = gap && separated([rows.at(-1) ?? [], phrase], gap);
@@ -149,9 +201,10 @@ function entryOf(pod: Pod, brush: NodeBrush, width: number, status: Phrase): Phr
     else rows.push([span(' '.repeat(Math.min(indent, width - widthOf(phrase)))), ...phrase]);
   };
   add(firstThatFits([status], width), space);
-  for (const address of detailsOf(of(true), brush, width)) add(address, twoSpaces);
-  for (const [index, detail] of detailsOf(of(false), brush, width).entries())
-    add(detail, index === 0 && hasContainers ? undefined : twoSpaces);
+  for (const address of detailsWhere((kind) => kind === 'address')) add(address, twoSpaces);
+  for (const [index, detail] of detailsWhere((kind) => kind !== 'address' && kind !== 'file').entries())
+    add(detail, index === 0 && startsBelow ? undefined : twoSpaces);
+  for (const file of detailsWhere((kind) => kind === 'file')) add(file);
   return rows;
 }
 

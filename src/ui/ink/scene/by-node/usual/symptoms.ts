@@ -2,6 +2,7 @@
 import { isFault, isTrouble, type NodeBox, type State, type Thing } from '../../../../pictures/facts/thing.ts';
 import { networkFaultsOf } from '../../../../pictures/scene/by-node/links.ts';
 import type { Note } from '../../../../pictures/scene/cluster-scene.ts';
+import { podSigns } from '../../../../pictures/scene/signs.ts';
 import { isMoment } from '../../parts/notes.ts';
 import type { NodeBrush, Said } from '../sketch.ts';
 import { askedDetailsOf } from './nodes.ts';
@@ -26,7 +27,14 @@ export function notesOf(brush: NodeBrush, said: Said): Note[] {
   ];
   const own = (moment: Note['moment']) => scene.notes.filter((note) => note.moment === moment);
   const isNew = ({ at, text }: Note) => !scene.notes.some((note) => note.at === at && note.text.includes(text));
-  return [...scene.notes.filter(isMoment), ...own('symptom'), ...symptoms.filter(isNew), ...ofCommand, ...own('fact')];
+  return [
+    ...scene.notes.filter(isMoment),
+    ...own('symptom'),
+    ...symptoms.filter(isNew),
+    ...ofCommand,
+    ...own('fact'),
+    ...ofSigns(brush, said),
+  ];
 }
 
 function ofPlane(brush: NodeBrush, said: Said): Note[] {
@@ -72,6 +80,16 @@ function ofNode(node: NodeBox, brush: NodeBrush, said: Said): Note[] {
       isFault({ health }) ? symptom({ health }, node.key, word) : [],
     ),
   ];
+}
+
+/** A sign never stands without its word. If a passing state has no room at any of its pods, the word stands below: `◑ Terminating`. */
+function ofSigns({ scene }: NodeBrush, said: Said): Note[] {
+  const passing = scene.nodes.flatMap(({ pods }) =>
+    pods.listed.filter((pod) => pod.lifecycle !== 'ready' && pod.lifecycle !== 'gone' && !isFault(pod)),
+  );
+  const unsaid = passing.filter(({ word }) => !passing.some((each) => each.word === word && said.includes(each)));
+  const texts = new Set(unsaid.flatMap(({ lifecycle, word }) => (word === '' ? [] : `${podSigns[lifecycle]} ${word}`)));
+  return [...texts].map((text) => ({ moment: 'fact', health: 'unrevealed', at: undefined, text }));
 }
 
 /** Pods that fail alike share a note, unless one of them has its status in the picture: `…cnvzx: CreateContainerConfigError`, `3 pods: OOMKilled`. */
