@@ -8,7 +8,7 @@ concepts: [DaemonSet, taints, tolerations, nodeSelector]
 skills: [daemonsets]
 certs: [CKA/pod-placement, CKAD/workload-types, KCNA/scheduling]
 teaches:
-  commands: [kubectl taint, kubectl label node, kubectl get daemonset]
+  commands: [kubectl get daemonset, kubectl taint, kubectl label node]
   terms: [DaemonSet, taint, toleration]
 needs:
   commands: [kubectl get, kubectl apply, kubectl describe, kubectl delete, kubectl label, kubectl -l, nano]
@@ -31,8 +31,8 @@ world:
 picture: [daemonset/monitor, deployment/web, nodes]
 steps:
   - { id: see, creates: [daemonset/monitor] }
-  - { id: count, controls: [pods/app=monitor] }
-  - { id: predict, controls: [], ask: { options: [none, monitor, both], answer: monitor, observeAt: join } }
+  - { id: count }
+  - { id: predict, ask: { options: [none, monitor, both], answer: monitor, observeAt: join } }
   - { id: join }
   - { id: taint, picture: [daemonset/monitor, nodes, taints] }
   - id: tolerate

@@ -24,8 +24,8 @@ steps:
     decoys: [["kubectl run web --image=redis:7"], ["kubectl run site --image=nginx:1.27"]]
   - { id: crash, controls: [{ at: pod/web, en: Crash, es: Tumbar, run: sh crash.sh }] }
   - { id: predict, controls: [], ask: { options: [back, gone, stopped], answer: gone, observeAt: delete } }
-  - { id: delete, controls: [pod/web] }
-  - { id: again, controls: [], goals: [newer] }
+  - { id: delete }
+  - { id: again, goals: [newer] }
   - { id: debrief }
 goals:
   running:

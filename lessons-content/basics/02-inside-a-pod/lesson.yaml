@@ -19,19 +19,19 @@ world:
   files: [crash.sh]
 picture: [nodes, pod/web, containers]
 steps:
+  - { id: kubelet }
   - { id: describe }
-  - { id: logs, controls: [{ at: pod/web, en: Read the log, es: Leer el log, run: kubectl logs web }] }
-  - { id: exec, controls: [] }
+  - { id: logs }
+  - { id: exec }
   - id: page
     picture: [nodes, pod/web, containers, volumes]
     goals: [page]
     solution: ["kubectl exec web -- sh -c 'echo Café Luna > /usr/share/nginx/html/index.html'"]
     decoys: [["kubectl exec web -- echo Cafe Luna > index.html"]]
   - { id: predict, ask: { options: [mine, original, error], answer: original, observeAt: restart, shownBy: ["Welcome to nginx"] } }
-  - { id: restart, controls: [{ at: pod/web, en: Crash, es: Tumbar, run: sh crash.sh }] }
+  - { id: restart }
   - id: database
-    picture: [nodes, pod/db, containers]
-    controls: []
+    picture: [nodes, pod/web, pod/db, containers]
     goals: [database]
     marks: { at: pod/db, en: POSTGRES_PASSWORD is not set, es: falta POSTGRES_PASSWORD }
   - { id: debrief }

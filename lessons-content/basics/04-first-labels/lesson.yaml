@@ -8,21 +8,19 @@ concepts: [labels, selector]
 skills: [labels]
 certs: [KCNA/core-concepts, CKAD/cli-monitoring]
 teaches:
-  commands: [kubectl label, kubectl -l]
+  commands: [kubectl get pods --show-labels, kubectl -l, kubectl label]
   terms: [label, selector]
 needs:
-  commands: [kubectl get, kubectl describe, kubectl delete, kubectl apply, nano]
-  terms: [pod, manifest, kubectl, event]
+  commands: [kubectl get, kubectl delete, kubectl apply, nano]
+  terms: [pod, manifest, kubectl]
 world:
   cluster: single
   manifests: [pods.yaml, menu.yaml]
 picture: [labels]
 steps:
   - { id: labels }
-  - id: select
-    controls: [{ at: pod/web, en: Pick prod, es: Elegir prod, run: kubectl get pods -l env=prod }]
+  - { id: select }
   - id: label
-    controls: []
     goals: [labelled]
     solution: ["kubectl label pod cache app=cache env=prod"]
     decoys: [["kubectl label pod cache app=cache"]]

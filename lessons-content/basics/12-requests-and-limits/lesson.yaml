@@ -23,7 +23,7 @@ world:
       cafe/photos:1.0: { listens: [8080], logs: [photos loaded], memory: 300Mi }
   manifests: [menu.yaml, web.yaml]
   files: [photos.yaml]
-picture: [nodes, resources]
+picture: [deployment/menu, deployment/web, nodes, resources]
 steps:
   - { id: see }
   - { id: top }
@@ -58,11 +58,10 @@ steps:
         EOF
       - kubectl apply -f web.yaml
     decoys: [["kubectl set resources deployment/web --limits=memory=256Mi"]]
-  - { id: predict, picture: [deployment/menu, deployment/web, nodes, resources], ask: { options: [all, waits, slow], answer: waits, observeAt: full } }
-  - { id: full, controls: [deployment/menu] }
-  - id: room
-    controls: [{ at: deployment/menu, en: Request less, es: Pedir menos, run: "kubectl set resources deployment menu --requests=cpu=100m" }]
-  - { id: sam, picture: [deployment/photos, resources], controls: [] }
+  - { id: predict, picture: [deployment/menu, nodes, resources], ask: { options: [all, waits, slow], answer: waits, observeAt: full } }
+  - { id: full }
+  - { id: room }
+  - { id: sam, picture: [deployment/photos, nodes, resources] }
   - id: fix
     symptomOnly: true
     goals: [photos]

@@ -25,11 +25,9 @@ world:
   settle: 40s
 picture: [job/backup]
 steps:
-  - id: see
-    controls: [{ at: job/backup, en: Run again, es: Repetir, run: "kubectl delete job backup; kubectl apply -f backup.yaml" }]
+  - { id: see }
   - id: create
     picture: [job/report]
-    controls: []
     goals: [reported]
     solution: ["kubectl create job report --image=cafe/report:1.0"]
     decoys: [["kubectl run report --image=cafe/report:1.0"], ["kubectl create job report --image=cafe/backup:1.0"]]

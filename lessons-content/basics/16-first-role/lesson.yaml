@@ -12,21 +12,17 @@ teaches:
   terms: [RBAC, ServiceAccount, API server]
 needs:
   commands: [kubectl get, kubectl create, kubectl describe, kubectl apply, kubectl -n, nano]
-  terms: [pod, Deployment, namespace, Secret, kubectl]
+  terms: [pod, Deployment, namespace, Secret, kubectl, control plane]
 world:
   cluster: single
   manifests: [cafe.yaml]
   files: [pod-reader.yaml]
 picture: [access/board/list/pods]
-controls:
-  - { at: serviceaccount/board, en: Check list, es: Probar list, run: "kubectl auth can-i list pods --as=system:serviceaccount:default:board" }
-  - { at: serviceaccount/board, en: Check delete, es: Probar delete, run: "kubectl auth can-i delete pods --as=system:serviceaccount:default:board" }
 steps:
   - { id: who }
   - { id: role }
   - id: grant
     picture: [access/board/list/pods, access/monitor/list/deployments.apps]
-    controls: []
     goals: [granted]
     solution:
       - kubectl create role watcher --verb=list --resource=deployments
@@ -36,7 +32,7 @@ steps:
       - ["kubectl create rolebinding watcher --clusterrole=view --serviceaccount=default:monitor"]
   - { id: predict, picture: [access/monitor/list/deployments.apps], ask: { options: ["all", "seen", "forbidden"], answer: forbidden, observeAt: elsewhere, shownBy: [Forbidden] } }
   - { id: elsewhere }
-  - { id: sam, picture: [access/board/list/pods] }
+  - { id: sam, picture: [access/board/list/pods, access/monitor/list/deployments.apps] }
   - id: fix
     goals: [listed]
     marks: { at: role/pod-reader, en: "allows get, but not list", es: "permite get, pero no list" }

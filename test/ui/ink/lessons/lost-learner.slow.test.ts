@@ -7,6 +7,7 @@ async function openInsideAPod() {
   onTestFinished(app.close);
   await app.sees(/ 1\/\d+ · /);
   await app.settled();
+  await app.nextStep();
   return app;
 }
 
