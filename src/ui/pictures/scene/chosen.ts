@@ -138,7 +138,7 @@ export function chosenDetailsOf(subject: View): Pick<Arranged, 'askedDetails' | 
     'file',
     !(isTeaching && (isAboutPicking(askedDetails) || isAboutContents)) && 'container',
     hostsOf(world, 'worker').length > 1 && 'node',
-    (hasService || !isTeaching) && 'label',
+    (!isTeaching || (hasService && !isAboutPicking(askedDetails))) && 'label',
     (hasService || !isTeaching) && 'address',
     !isTeaching && 'probe',
     !isTeaching && 'resource',

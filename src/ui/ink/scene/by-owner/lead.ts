@@ -21,9 +21,10 @@ const longestInlineField = 56;
 /** A single visitor that calls a Service may stand in its row. A wall needs its Service at its left end, where its door is. */
 export function isInline({ entrance, hasGuests, tiers: [first], visitors }: Group, { form, scene }: Pen): boolean {
   if (form.lead !== 'inline' || !first || first.wall || hasGuests) return false;
-  // Without a row of their own, the wires would run through what stands to the right of the pods, and be hard to follow where they are the subject.
-  const needsBus = first.chains.length > 0 || isAboutPicking(scene.askedDetails);
-  return visitors.length === 1 && entrance.length === 0 && (form.hasBus || !needsBus);
+  // A Service with its selector or its address has no room left in that row for the word of a trouble.
+  if (isAboutPicking(scene.askedDetails)) return false;
+  // Without a row of their own, the wires would run through what stands to the right of the pods.
+  return visitors.length === 1 && entrance.length === 0 && (form.hasBus || first.chains.length === 0);
 }
 
 export function leadOf(group: Group, pen: Pen): Station[] {

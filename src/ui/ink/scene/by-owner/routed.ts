@@ -63,12 +63,12 @@ interface Band {
   readonly height: number;
 }
 
-/** A route with a single rule has it in its own row. The last frame stays open below if the room has no row for its edge. */
+/** A route with a single rule has it in its own row. Without boxes, the last frame stays open below if the room has no row for its edge. */
 export function routedBlock(pen: Pen, height: number): Block | undefined {
   const isSimple = pen.scene.groups.every((group) =>
     routeRowsOf(group, pen, true).every(({ branch, head }) => head || !branch),
   );
-  return [true, false]
+  return (pen.form.hasStatusRow ? [true] : [true, false])
     .flatMap((isClosed) => [isSimple, !isSimple].map((isInline) => blockOf(pen, isInline, isClosed)))
     .find((block) => block.width <= pen.width && block.height <= height);
 }

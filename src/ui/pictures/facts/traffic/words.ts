@@ -58,7 +58,7 @@ const spanish: TrafficWords = {
   slow: 'lenta',
   refused: 'rechazada',
   noAnswer: 'no responde',
-  unknownName: 'no se resuelve',
+  unknownName: 'no resuelve',
   wrongPage: 'página errónea',
   blocked: 'bloqueada',
   getsThrough: 'consigue entrar',
