@@ -25,7 +25,7 @@ goals:
     check:
       succeeds: |
         error=$(kubectl --kubeconfig /opt/<name>.conf get nodes 2>&1) ||
-          found 'kubectl says %s.' 'kubectl dice %s.' "$(echo "$error" | tail -n 1)"
+          found 'The command kubectl says %s.' 'El comando kubectl dice %s.' "$(echo "$error" | tail -n 1)"
         contexts=$(kubectl --kubeconfig /opt/<name>.conf config get-contexts -o name)
         echo "$contexts" | grep -qx -e <context> -e <old> ||
           found 'The file has lost its own contexts, and has %s instead.' 'El archivo ha perdido sus contextos, y en su lugar tiene %s.' "$contexts"

@@ -74,8 +74,8 @@ describe('a task', () => {
     const weak = [{ say: 'crude', when: [{ run: 'echo' }], run: ['echo > done'] }];
     const lesson = bareLesson({ ...task, weak, forbid: [{ deleted: 'pod/web' }], decoys: task.solutions });
     expect(failures(await checksOf(lesson))).toEqual([
-      expect.stringMatching(/^FAILS solution 1 passes: .*pod\/web/),
-      expect.stringMatching(/^FAILS weak fix crude passes: .*pod\/web/),
+      expect.stringMatching(/^FAILS solution 1 passes: The pod web is gone/),
+      expect.stringMatching(/^FAILS weak fix crude passes: The pod web is gone/),
     ]);
   });
 
