@@ -95,6 +95,7 @@ export const correctionsEnglish = {
   needsPod: 'Say which pod.',
   needsName: 'The name is missing.',
   needsKind: (example: string) => `Say which kind, such as ${example}.`,
+  whichKind: (name: string) => `Say what kind of object ${name} is.`,
   kindFirst: 'The kind comes before the name.',
   noKind: (verb: string) => `${verb} takes the name without the kind.`,
   slash: 'Here a slash joins the kind and the name.',
@@ -127,8 +128,9 @@ export const correctionsEnglish = {
   inOtherNamespaces: (flag: string) => `There are some in other namespaces. ${flag} lists them all.`,
   noLabels: (line: string) => `Nothing here has those labels. ${line} shows the labels.`,
   exists: (kind: string, name: string) => `The ${kind} ${name} exists already.`,
-  changeIt: 'Check the name. If you mean that one, change it instead of creating it.',
-  notToCreate: 'Check the name: the task does not ask you to create that one.',
+  useIt: 'You can use it as it is.',
+  changeIt: (line: string) => `You can change it with ${line}.`,
+  checkName: (line: string) => `Check the name. If you mean that one, change it with ${line}.`,
   fileWouldLose: (file: string) =>
     `${file} is not applied yet. Check it first: it would break something that the task needs.`,
   wouldLose: 'The task needs something that this line would delete or change. Check which objects you mean.',
@@ -136,14 +138,14 @@ export const correctionsEnglish = {
     `\`>\` has replaced everything in ${file}. Type \`undo\` to get it back. \`>>\` adds to the end of a file.`,
   mustStay: 'The task needs that object, so do not delete, stop or replace it.',
   emptied: (file: string) => `The command failed, but \`>\` has emptied ${file}. First type \`undo\` to get it back.`,
-  deleteFirst: (line: string) => `To create it differently, first run ${line}.`,
+  deleteFirst: (line: string) => `To start again, first run ${line}.`,
 
   podCalled: (name: string, line: string) =>
     `That pod is called ${name}: \`run\` takes the name without a kind. ${line} removes it.`,
   redirectsHere: (form: string) => `That \`>\` writes on the laptop. To write in the container: ${form}.`,
   unchanged: '`unchanged`: the cluster already has what the file says. If you edited it, check that you saved it.',
   wentTo: (used: string, wanted: string, flag: string) =>
-    `That went to the namespace ${used}. The task is about ${wanted}: add ${flag}.`,
+    `That went to the namespace ${used}, but the task needs it in ${wanted}. Repeat the command with ${flag}.`,
   relativePath: (file: string, wanted: string) =>
     `${file} is in the current directory, which \`pwd\` shows. The file of the task is ${wanted}.`,
   taskSays: (typed: string, wanted: string) => `You typed ${typed}, and the task says ${wanted}.`,

@@ -1,4 +1,9 @@
+import { isFeminineKind } from '../../../../lessons/texts/spanish-gender.ts';
 import type { correctionsEnglish } from './correction-words-en.ts';
+
+const the = (kind: string) => `${isFeminineKind(kind) ? 'La' : 'El'} ${kind}`;
+const one = (kind: string) => `${isFeminineKind(kind) ? 'una' : 'un'} ${kind}`;
+const none = (kind: string) => `${isFeminineKind(kind) ? 'ninguna' : 'ningún'} ${kind}`;
 
 export const correctionsSpanish: typeof correctionsEnglish = {
   holes: {
@@ -64,7 +69,7 @@ export const correctionsSpanish: typeof correctionsEnglish = {
   choices: (flag, values) => `${flag} lleva uno de estos: ${values}.`,
   onePort: '`--port` lleva un solo número.',
   pairs: 'Un par se escribe `CLAVE=VALOR`.',
-  spaceBetween: 'Los labels se separan con un espacio.',
+  spaceBetween: 'Las etiquetas se separan con un espacio.',
   overwrite: 'Esa clave ya tiene un valor.',
   quotes: 'Un valor con espacios va entre comillas.',
   accountForm: 'Antes de la cuenta va su namespace.',
@@ -78,7 +83,7 @@ export const correctionsSpanish: typeof correctionsEnglish = {
   tooMany: (word) => `Sobra ${word}.`,
   onlyForCreate: (type) => `Solo \`create\` lleva el tipo ${type}; aquí cuenta como un nombre.`,
   wasDeleted: (name) => `${name} se borró de todos modos.`,
-  removesLabel: (form) => `Un label se quita con un guion tras su clave: ${form}.`,
+  removesLabel: (form) => `Una etiqueta se quita con un guion tras su clave: ${form}.`,
   noDirectory: (name) => `${name} es un namespace, no un directorio.`,
   choosesNamespace: (flag, form) => `${flag} elige el namespace de un comando, como en ${form}.`,
   becameArgument: (name, word) =>
@@ -90,6 +95,7 @@ export const correctionsSpanish: typeof correctionsEnglish = {
   needsPod: 'Falta decir qué pod.',
   needsName: 'Falta el nombre.',
   needsKind: (example) => `Falta el tipo, como ${example}.`,
+  whichKind: (name) => `Falta decir qué tipo de objeto es ${name}.`,
   kindFirst: 'Antes del nombre va el tipo.',
   noKind: (verb) => `${verb} lleva el nombre sin el tipo.`,
   slash: 'Aquí el tipo y el nombre se unen con una barra.',
@@ -106,35 +112,37 @@ export const correctionsSpanish: typeof correctionsEnglish = {
   noWildcard: (line) => `kubectl solo acepta nombres enteros, sin \`*\`. Los ves con ${line}.`,
   podsOf: (name, pod) => `${name} es un Deployment. Sus pods tienen nombres más largos, como ${pod}.`,
   absent: (kind, name, namespace) =>
-    `No hay ningún ${kind} ${name}${namespace === undefined ? '' : ` en el namespace ${namespace}`}.`,
+    `No hay ${none(kind)} ${name}${namespace === undefined ? '' : ` en el namespace ${namespace}`}.`,
   gone: (name) => `El pod ${name} no está aquí ahora; el pod que reemplaza a otro tiene un nombre nuevo.`,
   lists: (line) => `Mira cuáles hay con ${line}.`,
   createAgain: (line) => `Ejecuta ${line} y créalo otra vez.`,
-  createFirst: 'Créalo primero.',
-  otherKind: (kind, name, other) => `No hay ningún ${kind} ${name}, solo un ${other} con ese nombre.`,
+  createFirst: 'Primero tienes que crear ese objeto.',
+  otherKind: (kind, name, other) => `No hay ${none(kind)} ${name}, solo ${one(other)} con ese nombre.`,
   otherNamespace: (name, namespace) => `${name} está en el namespace ${namespace}.`,
   misplaced: (kind, name, home, wanted, flag) =>
-    `El ${kind} ${name} está en el namespace ${home}, pero hace falta en ${wanted}. Créalo ahí, con ${flag}.`,
+    `${the(kind)} ${name} está en el namespace ${home}, pero hace falta en ${wanted}. Crea el objeto ahí, con ${flag}.`,
   noNamespace: (name) => `El namespace \`${name}\` no existe. Mira cuáles hay con \`kubectl get namespaces\`.`,
   namespaceFirst: (name, line) => `El namespace ${name} aún no existe. Se crea con ${line}.`,
-  inOtherNamespace: (flag) => `Sí hay en otro namespace. Prueba con ${flag}.`,
-  inOtherNamespaces: (flag) => `Sí hay en otros namespaces. Con ${flag} los ves todos.`,
-  noLabels: (line) => `Aquí nada tiene esos labels. Los ves con ${line}.`,
-  exists: (kind, name) => `El ${kind} ${name} ya existe.`,
-  changeIt: 'Revisa el nombre. Si te refieres a ese, cámbialo en vez de crearlo.',
-  notToCreate: 'Revisa el nombre: la tarea no pide crear ese.',
+  inOtherNamespace: (flag) => `En otro namespace sí hay. Prueba con ${flag}.`,
+  inOtherNamespaces: (flag) => `En otros namespaces sí hay. Con ${flag} los ves todos.`,
+  noLabels: (line) => `Aquí nada tiene esas etiquetas. Las ves con ${line}.`,
+  exists: (kind, name) => `${the(kind)} ${name} ya existe.`,
+  useIt: 'Puedes usarlo tal como está.',
+  changeIt: (line) => `Puedes hacerle cambios con ${line}.`,
+  checkName: (line) => `Revisa el nombre. Si te refieres a ese objeto, cámbialo con ${line}.`,
   fileWouldLose: (file) => `${file} aún no está aplicado. Revísalo antes: rompería algo que la tarea necesita.`,
   wouldLose: 'La tarea necesita algo que esta línea borraría o cambiaría. Revisa a qué objetos te refieres.',
   overwritten: (file) =>
     `\`>\` reemplazó todo el contenido de ${file}. Escribe \`deshacer\` para recuperarlo. \`>>\` añade al final de un archivo.`,
   mustStay: 'La tarea necesita ese objeto, así que no lo borres, detengas ni reemplaces.',
   emptied: (file) => `El comando falló, pero \`>\` ya vació ${file}. Escribe primero \`deshacer\` para recuperarlo.`,
-  deleteFirst: (line) => `Para crearlo de otra forma, ejecuta antes ${line}.`,
+  deleteFirst: (line) => `Para empezar de nuevo, ejecuta antes ${line}.`,
 
   podCalled: (name, line) => `Ese pod se llama ${name}: \`run\` lleva el nombre sin el tipo. Lo quitas con ${line}.`,
   redirectsHere: (form) => `Ese \`>\` escribe en la laptop. Para escribir en el contenedor: ${form}.`,
   unchanged: '`unchanged`: el clúster ya tiene lo que dice el archivo. Si lo editaste, comprueba que lo guardaste.',
-  wentTo: (used, wanted, flag) => `Eso fue al namespace ${used}. La tarea habla de ${wanted}: añade ${flag}.`,
+  wentTo: (used, wanted, flag) =>
+    `Eso fue a parar al namespace ${used}, pero la tarea lo pide en ${wanted}. Repite el comando con ${flag}.`,
   relativePath: (file, wanted) =>
     `${file} está en el directorio actual, que ves con \`pwd\`. El archivo de la tarea es ${wanted}.`,
   taskSays: (typed, wanted) => `Escribiste ${typed}, y la tarea dice ${wanted}.`,

@@ -45,7 +45,7 @@ export const coachSpanish: typeof coachEnglish = {
   onNode: (program, form) => `Estás en la laptop. \`${program}\` se usa en un nodo: entra con ${form}.`,
   onControlPlane: (form) => `etcd no corre en esta máquina. Entra con ${form} en un control plane.`,
   movedToEtcdutl: 'Desde etcd 3.6, `etcdctl` solo guarda snapshots. Restaura o revisa uno con `etcdutl snapshot`.',
-  etcdCertificates: 'etcd solo responde a clientes con certificado. Mira los flags en `etcdctl --help`.',
+  etcdCertificates: 'etcd solo responde a clientes con certificado. Mira las opciones en `etcdctl --help`.',
   fileOnNode: (form) => `Estás en la laptop. Esa ruta es de los nodos: entra con ${form}.`,
   fileOnLaptop: (file) => `${file} está en la laptop, no aquí. Vuelve con \`exit\`.`,
   fileAtHome: (file) => `${file} está en tu directorio personal. Vuelve con \`cd\`.`,
@@ -60,7 +60,7 @@ export const coachSpanish: typeof coachEnglish = {
     `Esta shell solo ejecuta bash. Para usar ese lenguaje, sal y ejecuta en tu equipo: \`npx k8s-descompuesto learn ${flags}\``,
   otherTerminal: (program) => `Esta shell es simulada, así que usa \`${program}\` en otra terminal.`,
   tutorRunsCommand: 'El tutor ya ejecuta tu programa.',
-  tooEarly: 'El pod todavía no arrancó. Espera un momento y repite con Enter.',
+  tooEarly: 'El pod todavía no ha arrancado. Espera un momento y repite con Enter.',
 
   errors: {
     yamlColon: 'Esa línea tiene más sangría que sus vecinas, o su valor lleva otro `: ` y necesita comillas.',
@@ -85,7 +85,7 @@ export const coachSpanish: typeof coachEnglish = {
     podImmutable: 'Casi ningún campo de un pod se puede cambiar. Para otro valor hace falta un pod nuevo.',
     immutable: 'Ese campo queda fijo al crear el objeto. Para otro valor hace falta un objeto nuevo.',
     invalidName: 'En ese nombre usa minúsculas, dígitos y `-`.',
-    selectorMismatch: 'Los labels de `selector.matchLabels` tienen que estar también en `template.metadata.labels`.',
+    selectorMismatch: 'Las etiquetas de `selector.matchLabels` tienen que estar también en `template.metadata.labels`.',
     required: 'Ese objeto no se guardó: falta el campo que aparece antes de `Required value`.',
     schedule:
       "Un horario tiene cinco campos: minuto, hora, día, mes y día de la semana. `'15 6 * * *'` es cada día a las 6:15.",
@@ -129,7 +129,7 @@ export const coachSpanish: typeof coachEnglish = {
     ContainerCreating: '`ContainerCreating`: el nodo prepara los volúmenes, la red y la imagen.',
     Terminating: '`Terminating`: el pod se borró y tiene un plazo para detenerse.',
     Completed: '`Completed`: el programa terminó por sí solo, sin errores.',
-    justRestarted: '`Running` tras un reinicio, y no listo. Puede volver a fallar enseguida.',
+    justRestarted: '`Running` tras un reinicio, pero no está listo. Puede volver a fallar.',
     Running: '`Running` con READY incompleto: un contenedor no está listo para atender.',
     NotReady: '`NotReady`: el nodo avisa de un problema, o dejó de dar señales.',
     endpoints: 'Los endpoints son las direcciones de los pods de un Service.',

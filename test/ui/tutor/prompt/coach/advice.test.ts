@@ -41,8 +41,8 @@ test('a deletion is proposed if the solution brings the goal back, but not if th
       'kubectl delete pod menu': { lost: ['running'] },
     });
   expect(await after('kubectl run menu --image=a')).toContain('`kubectl delete pod menu`');
-  expect(await after('kubectl label pod menu a=b')).toContain('change it instead');
-  expect(await after('kubectl run other --image=a')).toContain('does not ask you to create that one');
+  expect(await after('kubectl label pod menu a=b')).toContain('change it with `kubectl edit pod menu`');
+  expect(await after('kubectl run other --image=a')).not.toContain('kubectl delete');
 });
 
 test('a line that fails in the copy is corrected further, or gives way to the mended word', async () => {

@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import { textFor } from '../../../../../src/ui/tutor/app/text/text.ts';
 import { ShellPast } from '../../../../../src/ui/tutor/prompt/coach/shell-past.ts';
 import type { Situation } from '../../../../../src/ui/tutor/prompt/coach/situation.ts';
-import { clusterWith, notFound, saidOn, situation, task } from './situations.ts';
+import { having } from './kubectl/compare.ts';
+import { clusterWith, notFound, object, saidOn, situation, task } from './situations.ts';
 
 const remark = (line: string, output?: string, more?: Partial<Situation>) => saidOn(situation(line, output, more));
 
@@ -103,6 +104,13 @@ test('a line that the cluster would refuse too is not proposed', () => {
   expect(remark('kubectl create pod menu --image=nginx', 'error: unknown flag')).toContain('exists already');
 });
 
+test('a repeated autoscale is recognised, although its error does not say that the HPA exists', () => {
+  const output = 'error: failed to create autoscaling/v2 HPA and the configuration is incompatible with autoscaling/v1';
+  expect(remark('kubectl autoscale deploy till --max=3', output, having(object('hpa', 'till', 'default')))).toContain(
+    'The HorizontalPodAutoscaler `till` exists already',
+  );
+});
+
 test('an object that a flag refers to is in the wrong namespace', () => {
   const line = 'kubectl set env deploy/shop -n staging --from=configmap/hours';
   expect(remark(line, notFound('configmaps', 'hours'))).toContain('`default`, but is needed in `staging`');
@@ -121,7 +129,7 @@ test("a line that works is compared with the solution, but only with the values 
   const solution = ['kubectl run cache --image=redis:7 -n staging'];
   const ask = (line: string, text: string) =>
     remark(line, 'pod/cache created', { hasFailed: false, task: task(text, { solution }) });
-  expect(ask('kubectl run cache --image=redis:7', 'in `staging`')).toContain('add `-n staging`');
+  expect(ask('kubectl run cache --image=redis:7', 'in `staging`')).toContain('with `-n staging`');
   expect(ask('kubectl run cache --image=redsi:7 -n staging', 'of `redis:7`')).toContain('the task says `redis`');
   expect(ask('kubectl run cache --image=redsi:7', 'Find the image and the namespace.')).toBeUndefined();
 });

@@ -325,6 +325,16 @@ test.each<Row>([
   ['kubectl scale deploy/a', 'a unchanged\n', undefined, solvedBy('ls')],
   ['kubectl run x --token=a', 'pod/x created', undefined],
   [cache, 'pod/cache created', said.wentTo('`default`', '`shop`', '`-n shop`'), asks('shop', `${cache} -n shop`)],
+  ...[
+    ['kubectl create deployment a --image=b', 'deployment.apps/a created'],
+    ['kubectl apply -f mine.yaml', 'deployment.apps/a created'],
+    ['kubectl apply -f mine.yaml', 'service/b unchanged\ndeployment.apps/a unchanged\n'],
+  ].map(([line = '', output = '']): [string, string, string, Partial<Situation>] => [
+    line,
+    output,
+    said.wentTo('`default`', '`shop`', '`-n shop`'),
+    asks('shop', 'cat > a.yaml <<EOF\nkind: Deployment\nmetadata:\n  name: a\nEOF', 'kubectl apply -f a.yaml -n shop'),
+  ]),
   [cache, 'nothing', undefined, asks('shop', `${cache} -n shop`)],
   [cache, 'pod/cache created', undefined, asks('shop', `${cache} -n shop`, cache)],
   [cache, 'pod/cache created', undefined, asks('shop', 'kubectl run other -n shop', 'kubectl logs cache -n shop')],

@@ -8,7 +8,7 @@ import { type Advice, type Remark, supplying } from '../advice.ts';
 import { code, type Evidence, namesIn, pathOf } from '../evidence.ts';
 import { formsIn } from '../forms.ts';
 import { type Call, callsIn, flagNamed, hasFlag, valueIn } from './call.ts';
-import { namespaceOf, removalOf } from './objects.ts';
+import { lineOn, namespaceOf, namespacesWanted } from './objects.ts';
 
 /** A failed line that is this many letters from an offered command was copied wrongly. */
 const mostEdits = 3;
@@ -30,7 +30,7 @@ export function besideTask(evidence: Evidence): Remark | undefined {
   if (flagNamed(call, 'dry-run')) return undefined;
   const [name = '', second] = call.operands;
   if (call.path === 'run' && findKind(name) && second !== undefined && output.includes(`pod/${name} created`))
-    return supplying(corrections.podCalled, name, removalOf('pod', name, call));
+    return supplying(corrections.podCalled, name, lineOn('delete', 'pod', name, call));
   if (
     call.path === 'run' &&
     second !== undefined &&
@@ -39,7 +39,7 @@ export function besideTask(evidence: Evidence): Remark | undefined {
   )
     return corrections.becameArgument(code(name), code(second));
   if (call.path === 'run' && /^(:|v?\d|latest$)/.test(second ?? '') && output.includes(' created'))
-    return supplying(corrections.splitTag, second ?? '', removalOf('pod', name, call));
+    return supplying(corrections.splitTag, second ?? '', lineOn('delete', 'pod', name, call));
   const isShell = /^(\/bin\/)?(ba)?sh$/.test(call.command?.join(' ') ?? '');
   if (call.path === 'exec' && isShell && !call.words.some((word) => /^(-t?it?|--stdin.*)$/.test(word)))
     return supplying(
@@ -52,8 +52,10 @@ export function besideTask(evidence: Evidence): Remark | undefined {
     /^[^'"]*(['"][^'"]*['"][^'"]*)*> *\//.test(line)
   )
     return supplying(corrections.redirectsHere, formsIn(corrections).writeFileInPod);
-  if (call.path === 'apply' && task.solution.length > 0 && /^\S+ unchanged\n?$/.test(output))
-    return corrections.unchanged;
+  if (call.path === 'apply' && !/ created$/m.test(output)) {
+    const isUnchanged = task.solution.length > 0 && /^\S+ unchanged\n?$/.test(output);
+    return otherNamespace(call, [], evidence) ?? (isUnchanged ? corrections.unchanged : undefined);
+  }
   if (!/ (created|exposed|labeled|updated)$/m.test(output)) return undefined;
   const login = call.flags.find(({ spec }) => /^(password|username|token)$/.test(spec?.name ?? ''))?.spec?.name;
   if (login && hasFlag(call.path, 'from-literal'))
@@ -70,7 +72,8 @@ function unlessRight(advice: Advice, call: Call, { task }: Evidence): Advice {
   const [replaced] = task.solution
     .filter((line) => callsIn([line]).some(({ path }) => path === call.path))
     .sort((a, b) => likeness(b) - likeness(a));
-  return { ...advice, unlessSolvedBy: task.solution.slice(task.solution.indexOf(replaced ?? '') + 1) };
+  if (replaced === undefined) return advice;
+  return { ...advice, unlessSolvedBy: task.solution.slice(task.solution.indexOf(replaced) + 1) };
 }
 
 /** An editor was given a kind and a name, which it takes for files. */
@@ -95,12 +98,22 @@ function otherPath({ corrections, line, place, task }: Evidence): Advice | undef
 
 function otherNamespace(call: Call, solved: readonly Call[], evidence: Evidence): Advice | undefined {
   const same = solved.filter(({ operands }) => operands.length > 0 && operands.join() === call.operands.join());
-  const wanted = same.map((each) => valueIn(each, 'namespace'));
+  const wanted = same.length > 0 ? same.map((each) => valueIn(each, 'namespace')) : namespacesLacking(evidence);
   const used = namespaceOf(call, evidence);
   const [first] = wanted;
   if (first === undefined || !evidence.task.words.has(first) || wanted.some((each) => (each ?? used) === used))
     return undefined;
   return supplying(evidence.corrections.wentTo, used, first, `-n ${first}`);
+}
+
+/** @returns the namespaces in which the task wants the objects that the output reports, and which do not have them yet */
+function namespacesLacking(evidence: Evidence): string[] {
+  const reports = evidence.output.matchAll(/^([a-z]+)[\w.]*\/(\S+) (?:created|exposed|configured|unchanged)$/gm);
+  return [...reports].flatMap(([, type = '', name = '']) => {
+    const kind = findKind(type);
+    const wanted = kind?.namespaced ? namespacesWanted(kind, name, evidence) : [];
+    return wanted.filter((namespace) => !evidence.cluster.named(`${type}/${namespace}/${name}`));
+  });
 }
 
 function otherValue(call: Call, solved: readonly Call[], { corrections, past, task }: Evidence): Advice | undefined {

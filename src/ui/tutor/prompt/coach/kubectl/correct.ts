@@ -11,7 +11,7 @@ import {
   aboutEmptyList,
   createdKind,
   isElsewhere,
-  takenName,
+  unknownInFile,
   unknownNamespace,
   unknownObject,
   unknownReference,
@@ -30,6 +30,7 @@ import {
   splitKind,
   typeOperand,
 } from './operands.ts';
+import { takenName } from './taken-name.ts';
 import { fromDocker, isVerb, nothingToCreate, otherVerb, unknownGenerator, unknownVerb } from './verbs.ts';
 
 const unknownFile: Comparison = (call, evidence) => {
@@ -72,10 +73,20 @@ const withGrammar: readonly Comparison[] = [
   missingFlag,
   unknownFile,
 ];
-const withCluster: readonly Comparison[] = [unknownNamespace, wildcard, unknownObject, unknownReference, takenName];
+const withCluster: readonly Comparison[] = [
+  unknownNamespace,
+  wildcard,
+  unknownObject,
+  unknownInFile,
+  unknownReference,
+  takenName,
+];
 const mostRepairs = 8;
 /** Errors after which the objects in etcd say nothing about the line. */
 const unanswered = /\(Forbidden\)|Unauthorized|connection to the server|Unable to connect|\(Timeout\)|InternalError/;
+/** Errors that an object, or its absence, may explain. `autoscale` does not say that its HPA exists already. */
+const aboutObjects =
+  /not found|NotFound|already exists|failed to create autoscaling|No resources found|not supported|no .* (for|implemented)/;
 /** What kubectl prints when it refuses a line. `-show-labels` is read as a server's address. */
 const complaint =
   /^(error|Error from server|The .* is invalid|You must|No resources found|Warning: |Usage:|E\d{4} |Unable to connect|the server doesn't)/m;
@@ -118,9 +129,7 @@ function corrected(command: SimpleCommand, start: Repair, evidence: Evidence): R
   let isChanged = !/^(k|kubectl)$/.test(command.words[0] ?? '');
   let firstReason = start.reason ?? (isChanged ? supplying(corrections.didYouMean, 'kubectl') : undefined);
   for (let count = 0; count < mostRepairs; count++) {
-    const isBlamed =
-      isChanged ||
-      /not found|NotFound|already exists|No resources found|not supported|no .* (for|implemented)/.test(output);
+    const isBlamed = isChanged || aboutObjects.test(output);
     const seesCluster = isBlamed && !unanswered.test(output) && !isElsewhere(call, evidence);
     const repair = firstRepair([...withGrammar, ...(seesCluster ? withCluster : [])], call, evidence);
     if (repair && !repair.words) return withoutLine(firstReason, repair, evidence);

@@ -10,8 +10,8 @@ import { nameOf, text, texts } from '../../../../../sim/lib/fields.ts';
 import { HOME, LAPTOP } from '../../shell/place.ts';
 import { isComputed, unquoted } from '../../shell/split-line.ts';
 import { type Advice, joined, supplying } from '../advice.ts';
-import { code, type Evidence, mayName } from '../evidence.ts';
-import { type Call, type Comparison, callsIn, flagNamed, type Repair, rewritten, valueIn } from './call.ts';
+import { code, contentOf, type Evidence, mayName } from '../evidence.ts';
+import { type Call, type Comparison, callsIn, flagNamed, isFileCall, type Repair, rewritten, valueIn } from './call.ts';
 import { deploymentBehind, hasGeneratedName, wasGenerated } from './owners.ts';
 
 /** The object that a call names, and the index of the operand with its name. */
@@ -20,6 +20,8 @@ interface Target {
   readonly name: string;
   readonly at: number;
 }
+
+type KindNames = Pick<Kind, 'kind' | 'namespaced' | 'plural' | 'singular'>;
 
 const otherKindNames: Readonly<Record<string, string>> = {
   pod: 'container containers contenedor contenedores',
@@ -58,14 +60,24 @@ export function kindMeant(word: string, allowsTypo = true): Kind | undefined {
   return exact ?? (allowsTypo ? findKind(nearest(word, names()) ?? '') : undefined);
 }
 
-export function isKnownKind(word: string, { cluster, output }: Evidence): boolean {
-  const isCustom = (definition: unknown) =>
-    [...['plural', 'singular'].map((name) => text(definition, 'spec', 'names', name)), nameOf(definition)]
-      .concat(texts(definition, 'spec', 'names', 'shortNames'))
-      .includes(word.toLowerCase());
+/** @returns the built-in kind with exactly this name, or the one that a CustomResourceDefinition of the cluster adds */
+function kindIn(word: string, { cluster }: Evidence): KindNames | undefined {
+  const builtIn = findKind(word);
+  if (builtIn) return builtIn;
+  const [first] = word.toLowerCase().split('.');
+  for (const definition of cluster.all('crd')) {
+    const [kind = '', plural = ''] = ['kind', 'plural'].map((name) => text(definition, 'spec', 'names', name));
+    const singular = text(definition, 'spec', 'names', 'singular') || kind.toLowerCase();
+    if ([plural, singular, ...texts(definition, 'spec', 'names', 'shortNames')].some((name) => name === first))
+      return { kind, plural, singular, namespaced: text(definition, 'spec', 'scope') === 'Namespaced' };
+  }
+  return undefined;
+}
+
+export function isKnownKind(word: string, evidence: Evidence): boolean {
   // Other API servers add kinds that only kubectl can know.
-  const isAccepted = word.includes('.') && !output.includes('resource type');
-  return word === 'all' || findKind(word) !== undefined || isAccepted || cluster.all('crd').some(isCustom);
+  if (word.includes('.')) return findKind(word) !== undefined || !evidence.output.includes('resource type');
+  return word === 'all' || kindIn(word, evidence) !== undefined;
 }
 
 export function namespaceOf(call: Call, { cluster }: Evidence): string {
@@ -162,7 +174,7 @@ export const wildcard: Comparison = (call, { corrections, output }) => {
 export const unknownObject: Comparison = (call, evidence) => {
   const { cluster, corrections, task } = evidence;
   const target = targetOf(call);
-  const kind = findKind(target?.kind ?? '');
+  const kind = target && kindIn(target.kind, evidence);
   if (!target || !kind || isComputed(target.name) || Object.values(corrections.holes).includes(target.name))
     return undefined;
   const { at, name } = target;
@@ -171,7 +183,7 @@ export const unknownObject: Comparison = (call, evidence) => {
     words: rewritten(call, { operands: call.operands.with(at, (call.operands[at] ?? '').replace(/[^/]*$/, right)) }),
     reason,
   });
-  const objects = cluster.all(kind.plural, namespace);
+  const objects = cluster.all(kind.singular, namespace);
   const here = objects.map(nameOf);
   if (/^(scale|rollout)/.test(call.path) && !kindsFor(call).includes(kind.singular))
     return withOwner(call, target, evidence);
@@ -182,7 +194,7 @@ export const unknownObject: Comparison = (call, evidence) => {
   if (whole) return renamed(whole, corrections.wholeName);
   const home = homeOf(kind, name, evidence);
   if (home !== undefined && (!task.isSearch || task.words.has(home)))
-    return isMisplaced(kind, name, namespace, evidence)
+    return namespacesWanted(kind, name, evidence).includes(namespace ?? '')
       ? { reason: aboutMisplaced(kind, name, home, namespace ?? '', evidence) }
       : { words: inNamespace(call, home), reason: supplying(corrections.otherNamespace, name, home) };
   const longer =
@@ -214,10 +226,21 @@ export const unknownObject: Comparison = (call, evidence) => {
   return { reason: joined(isReplaced ? corrections.gone(code(name)) : absent, listing) };
 };
 
+/** A file without a namespace names an object that is in another one. */
+export const unknownInFile: Comparison = (call, evidence) => {
+  const { corrections, output, task } = evidence;
+  const [, type = '', name = ''] = /([\w-]+)[\w.-]* "([^"]+)" not found/.exec(output) ?? [];
+  const kind = isFileCall(call) && !flagNamed(call, 'namespace') ? kindIn(type, evidence) : undefined;
+  const home = kind && homeOf(kind, name, evidence);
+  if (home === undefined || home === namespaceOf(call, evidence) || (task.isSearch && !task.words.has(home)))
+    return undefined;
+  return { words: inNamespace(call, home), reason: supplying(corrections.otherNamespace, name, home) };
+};
+
 /** The namespace that has such an object. Of several, it is the one that the task names. */
-function homeOf({ plural }: Kind, name: string, { cluster, task }: Evidence): string | undefined {
+function homeOf({ singular }: KindNames, name: string, { cluster, task }: Evidence): string | undefined {
   const homes = cluster
-    .all(plural)
+    .all(singular)
     .filter((each) => nameOf(each) === name)
     .flatMap(({ metadata }) => metadata.namespace ?? []);
   return homes.find((each) => task.words.has(each)) ?? homes[0];
@@ -235,18 +258,30 @@ function podsMeantBy(name: string, namespace: string | undefined, { cluster }: E
     .filter((each) => each.startsWith(name));
 }
 
-/** Whether the task wants the object in the namespace in which the call looks for it. */
-function isMisplaced(kind: Kind, name: string, namespace: string | undefined, evidence: Evidence): boolean {
-  return callsIn(evidence.task.solution).some(
-    (each) =>
-      each.operands[0] === name &&
-      (each.path === 'run' ? 'pod' : each.path.split(' ')[1]) === kind.singular &&
-      namespaceOf(each, evidence) === namespace,
-  );
+/** @returns the namespaces in which the task's solution creates this object, by a command or from a manifest that it applies with `-n` */
+export function namespacesWanted({ kind }: KindNames, name: string, evidence: Evidence): string[] {
+  const { solution } = evidence.task;
+  // The solution may write its manifest itself.
+  const hasObject = (file: string) =>
+    [contentOf(evidence, file) ?? '', ...solution.filter((line) => line.includes(file))]
+      .flatMap((manifests) => manifests.split(/^---$/m))
+      .map((manifest) => manifest.split('\n'))
+      .some((lines) => lines.includes(`kind: ${kind}`) && lines.includes(`  name: ${name}`));
+  return callsIn(solution).flatMap((each) => {
+    if (createdKind(each)?.kind === kind && createdName(each) === name) return namespaceOf(each, evidence);
+    const file = /^(apply|create)$/.test(each.path) ? valueIn(each, 'filename') : undefined;
+    return file !== undefined && hasObject(file) ? (valueIn(each, 'namespace') ?? []) : [];
+  });
 }
 
-function aboutMisplaced({ kind }: Kind, name: string, home: string, wanted: string, { corrections }: Evidence): Advice {
-  return supplying((...shown) => corrections.misplaced(kind, code(name), code(home), ...shown), wanted, '-n');
+export function aboutMisplaced(
+  { kind }: KindNames,
+  name: string,
+  home: string,
+  wanted: string,
+  { corrections }: Evidence,
+): Advice {
+  return supplying((...shown) => corrections.misplaced(kind, code(name), code(home), ...shown), wanted, `-n ${wanted}`);
 }
 
 /** A pod is neither scaled nor rolled out, but its Deployment is. */
@@ -262,7 +297,7 @@ function withOwner(call: Call, { at, kind, name }: Target, evidence: Evidence): 
   if (owner === undefined && call.path === 'rollout restart')
     return {
       reason: corrections.noRestart,
-      first: { line: removalOf('pod', name, call), sentence: corrections.createAgain },
+      first: { line: lineOn('delete', 'pod', name, call), sentence: corrections.createAgain },
     };
   if (owner === undefined) return { reason };
   return { words: rewritten(call, { operands: call.operands.toSpliced(0, at + 1, 'deployment', owner) }), reason };
@@ -284,58 +319,32 @@ export const unknownReference: Comparison = (call, evidence) => {
   return { reason: `${corrections.absent(kind.kind, code(name), code(namespace))} ${corrections.createFirst}` };
 };
 
-/** The name of a new object is taken. */
-export const takenName: Comparison = (call, evidence) => {
-  const { cluster, corrections } = evidence;
-  const kind = createdKind(call);
-  const name = createdName(call);
-  if (call.path === 'create' && evidence.output.includes('already exists'))
-    return { words: rewritten(call, { path: 'apply' }), reason: corrections.createsOnce };
-  if (!kind || flagNamed(call, 'dry-run')) return undefined;
-  if (!cluster.named(`${kind.plural}/${namespaceOf(call, evidence)}/${name}`)) return undefined;
-  const reason = corrections.exists(kind.kind, code(name ?? ''));
-  if (!kind.namespaced) return { reason };
-  // If the solution does not create this object, the learner may be unable to make it again.
-  const { solution } = evidence.task;
-  const creates = (each: Call) =>
-    (createdKind(each) === kind && createdName(each) === name) || /^(apply|create|replace)$/.test(each.path);
-  const changes = ({ operands, path }: Call) =>
-    /^(annotate|edit|label|patch|rollout|scale|set)\b/.test(path) &&
-    operands.some((each) => each.split('/').at(-1) === name);
-  const calls = callsIn(solution);
-  if (solution.length > 0 && !calls.some(creates))
-    return { reason: `${reason} ${calls.some(changes) ? corrections.changeIt : corrections.notToCreate}` };
-  return {
-    reason,
-    first: { line: removalOf(kind.singular, name ?? '', call), sentence: corrections.deleteFirst },
-  };
-};
-
 export function createdKind({ path }: Call): Kind | undefined {
-  return findKind({ run: 'pod', expose: 'service' }[path] ?? /^create (\w+)/.exec(path)?.[1] ?? '');
+  return findKind({ run: 'pod', expose: 'service', autoscale: 'hpa' }[path] ?? /^create (\w+)/.exec(path)?.[1] ?? '');
 }
 
-function createdName(call: Call): string | undefined {
-  return call.path === 'expose' ? (valueIn(call, 'name') ?? targetOf(call)?.name) : call.operands[0];
+export function createdName(call: Call): string | undefined {
+  return /^(autoscale|expose)$/.test(call.path) ? (valueIn(call, 'name') ?? targetOf(call)?.name) : call.operands[0];
 }
 
-/** @returns the line that deletes an object in the namespace of the call */
-export function removalOf(kind: string, name: string, call: Call): string {
-  return ['kubectl delete', kind, name, ...(flagNamed(call, 'namespace')?.words ?? [])].join(' ');
+/** @returns the line that deletes or edits an object in the namespace of the call */
+export function lineOn(verb: 'delete' | 'edit', kind: string, name: string, call: Call): string {
+  return ['kubectl', verb, kind, name, ...(flagNamed(call, 'namespace')?.words ?? [])].join(' ');
 }
 
 /** @returns why a list is empty */
 export function aboutEmptyList(call: Call, evidence: Evidence): Advice | undefined {
   const { cluster, corrections, task } = evidence;
-  const kind = findKind(call.operands[0] ?? '');
+  const [listed = ''] = call.operands;
+  const kind = kindIn(listed === 'all' ? 'pods' : listed, evidence);
   if (!kind?.namespaced || flagNamed(call, 'field-selector') || flagNamed(call, 'all-namespaces')) return undefined;
   const namespace = namespaceOf(call, evidence);
-  if (flagNamed(call, 'selector') && cluster.all(kind.plural, namespace).length > 0) {
+  if (flagNamed(call, 'selector') && cluster.all(kind.singular, namespace).length > 0) {
     const scope = flagNamed(call, 'namespace') ? ` -n ${namespace}` : '';
     return supplying(corrections.noLabels, `kubectl get ${kind.plural}${scope} --show-labels`);
   }
   // Every cluster has the system's own objects, and they are not what the learner is looking for.
-  const homes = cluster.all(kind.plural).flatMap(({ metadata }) => metadata.namespace ?? []);
+  const homes = cluster.all(kind.singular).flatMap(({ metadata }) => metadata.namespace ?? []);
   const own = [...new Set(homes)].filter((each) => each !== namespace && !/^kube-|-system$|^local-path/.test(each));
   const named = own.filter((each) => !task.isSearch || task.words.has(each));
   if (named.length > 1) return supplying(corrections.inOtherNamespaces, '-A');

@@ -168,7 +168,7 @@ export const kindOperand: Comparison = (call, evidence) => {
   if (name !== undefined && findKind(name))
     return withOperands(call, operands.with(0, `${name}/${kinds}`), corrections.kindFirst);
   const [own] = name === undefined ? kindsWith(first, call, evidence) : [];
-  if (own !== undefined) return withOperands(call, [own, ...operands], corrections.kindFirst);
+  if (own !== undefined) return withOperands(call, [own, ...operands], corrections.whichKind(code(first)));
   const meant = kindMeant(unknown);
   if (meant)
     return withOperands(
@@ -178,7 +178,7 @@ export const kindOperand: Comparison = (call, evidence) => {
   const [, glued = '', tail] = /^([a-z]+)[-:.](.+)$/.exec(first) ?? [];
   if (findKind(glued) && tail) return withOperands(call, operands.toSpliced(0, 1, glued, tail));
   const isName = name === undefined && path !== 'get' && (second === undefined || /[=:]/.test(second));
-  return isName ? withOperands(call, [holes.kind, ...operands], corrections.kindFirst) : undefined;
+  return isName ? withOperands(call, [holes.kind, ...operands], corrections.whichKind(code(first))) : undefined;
 };
 
 /** `label`, `set env` and `set image` end with `KEY=VALUE`. */

@@ -3,22 +3,37 @@ import { correctionsEnglish as said } from '../../../../../../src/ui/tutor/promp
 import type { Comparison } from '../../../../../../src/ui/tutor/prompt/coach/kubectl/call.ts';
 import {
   aboutEmptyList,
-  takenName,
+  unknownInFile,
   unknownNamespace,
   unknownObject,
   unknownReference,
   wildcard,
 } from '../../../../../../src/ui/tutor/prompt/coach/kubectl/objects.ts';
-import { clusterWith, object, ownedBy, task } from '../situations.ts';
+import { takenName } from '../../../../../../src/ui/tutor/prompt/coach/kubectl/taken-name.ts';
+import { clusterWith, notFound, object, ownedBy, task } from '../situations.ts';
 import { afterSeeing, compared, having, type Row, searching, secret, solvedBy } from './compare.ts';
 
 const lists = (what: string) => said.lists(`\`kubectl get ${what}\``);
 const absent = (kind: string, name: string, namespace = 'default') =>
   said.absent(kind, `\`${name}\``, `\`${namespace}\``);
 const misplaced = (kind: string, name: string, home: string, wanted: string) =>
-  said.misplaced(kind, `\`${name}\``, `\`${home}\``, `\`${wanted}\``, '`-n`');
+  said.misplaced(kind, `\`${name}\``, `\`${home}\``, `\`${wanted}\``, `\`-n ${wanted}\``);
 const inStaging = said.otherNamespace('`db`', '`staging`');
 const exists = said.exists('Pod', '`menu`');
+const editable = (kind: string, name: string) =>
+  `${said.exists(kind, `\`${name}\``)} ${said.changeIt(`\`kubectl edit ${kind.toLowerCase()} ${name}\``)}`;
+const inBakery = said.otherNamespace('`cakes`', '`bakery`');
+const withWeb = having(
+  object('deploy', 'web', 'default', { replicas: 1, template: { spec: { containers: [{ image: 'nginx' }] } } }),
+  object('hpa', 'web', 'default'),
+);
+const withRoute = having(
+  object('crd', 'httproutes.gateway.networking.k8s.io', undefined, {
+    scope: 'Namespaced',
+    names: { kind: 'HTTPRoute', plural: 'httproutes' },
+  }),
+  { apiVersion: 'gateway.networking.k8s.io/v1', kind: 'HTTPRoute', metadata: { name: 'cakes', namespace: 'bakery' } },
+);
 
 const template = { metadata: { labels: { app: 'cart', tier: 'a' } } };
 const cart = object('deploy', 'cart', 'default', { template });
@@ -147,17 +162,84 @@ describe.each<[string, Comparison, Row[]]>([
         (line): Row => [line, ''],
       ),
       ['run menu', 'first kubectl delete pod menu', exists, 'already exists'],
-      ['expose pod api', 'first kubectl delete service api', said.exists('Service', '`api`')],
-      ['create ns staging', '', said.exists('Namespace', '`staging`')],
+      ['expose pod api', 'first kubectl delete service api', editable('Service', 'api')],
+      ['create ns staging', '', `${said.exists('Namespace', '`staging`')} ${said.useIt}`],
       ['run menu', 'first kubectl delete pod menu', exists, solvedBy('kubectl get pods', 'kubectl run menu')],
       ['run menu', 'first kubectl delete pod menu', exists, solvedBy('kubectl apply -f a.yaml')],
-      ['run menu', '', `${exists} ${said.changeIt}`, solvedBy('kubectl get pods', 'kubectl label pod/menu a=b')],
       [
         'run menu',
         '',
-        `${exists} ${said.notToCreate}`,
-        solvedBy('kubectl run x', 'kubectl create job menu', 'kubectl label pod x a=b'),
+        `${exists} ${said.checkName('`kubectl edit pod menu`')}`,
+        solvedBy('kubectl run x', 'kubectl create job menu'),
       ],
+      [
+        'autoscale deploy/web --max=3',
+        'first kubectl delete horizontalpodautoscaler web',
+        editable('HorizontalPodAutoscaler', 'web'),
+        withWeb,
+      ],
+      [
+        'create deploy web --image=nginx --replicas=3 -n default',
+        'scale deployment web -n default --replicas=3',
+        said.exists('Deployment', '`web`'),
+        withWeb,
+      ],
+      [
+        'create deploy web --image=nginx --replicas=1',
+        'first kubectl delete deployment web',
+        editable('Deployment', 'web'),
+        withWeb,
+      ],
+      [
+        'create deploy web --image=httpd --replicas=3',
+        'first kubectl delete deployment web',
+        editable('Deployment', 'web'),
+        withWeb,
+      ],
+      [
+        'run menu',
+        '',
+        misplaced('Pod', 'menu', 'default', 'shop'),
+        { task: task('shop', { solution: ['kubectl run menu -n shop'] }) },
+      ],
+    ],
+  ],
+  [
+    'an object of a custom kind, or of a manifest of the solution',
+    unknownObject,
+    [
+      ['describe httproute cakes', 'describe httproute cakes -n bakery', inBakery, withRoute],
+      [
+        'get httproutes.gateway.networking.k8s.io/cakes',
+        'get httproutes.gateway.networking.k8s.io/cakes -n bakery',
+        inBakery,
+        withRoute,
+      ],
+      [
+        'get httproute cakes',
+        '',
+        `${absent('HTTPRoute', 'cakes')} ${lists('httproutes -A')}`,
+        { ...withRoute, ...secret() },
+      ],
+      ['get httproute cakes -n bakery', '', '', withRoute],
+      [
+        'expose deploy till -n staging',
+        '',
+        misplaced('Deployment', 'till', 'default', 'staging'),
+        solvedBy(
+          'cat > a.yaml <<EOF\nkind: Deployment\nmetadata:\n  name: till\nEOF',
+          'kubectl apply -f a.yaml -n staging',
+        ),
+      ],
+    ],
+  ],
+  [
+    'an object of a file',
+    unknownInFile,
+    [
+      ['delete -f a.yaml', 'delete -f a.yaml -n staging', inStaging, notFound('pods', 'db')],
+      ['delete -f a.yaml', '', '', { ...secret(), output: notFound('pods', 'db') }],
+      ['delete -f a.yaml', '', '', notFound('pods', 'gone')],
     ],
   ],
   [
@@ -167,6 +249,8 @@ describe.each<[string, Comparison, Row[]]>([
       ['get pods', '', said.inOtherNamespace('`-n staging`')],
       ['get pods', '', said.inOtherNamespaces('`-A`'), elsewhere],
       ['get pods', '', said.inOtherNamespace('`-n other`'), { ...elsewhere, ...searching('other') }],
+      ['get all', '', said.inOtherNamespace('`-n staging`')],
+      ['get httproutes', '', said.inOtherNamespace('`-n bakery`'), withRoute],
       ['get jobs', '', '', elsewhere],
       ['get pods -l a=b', '', said.noLabels('`kubectl get pods --show-labels`')],
       ['get pods -l a=b -n staging', '', said.noLabels('`kubectl get pods -n staging --show-labels`')],
