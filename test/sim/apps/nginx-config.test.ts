@@ -33,6 +33,27 @@ describe('nginx -t', () => {
     expect(errorOf(text)).toBe(error);
   });
 
+  // The messages are those of a real nginx with PCRE2.
+  it.each([
+    ['rewrite ( x;', 'missing closing parenthesis in "("'],
+    ['rewrite ) x;', 'unmatched closing parenthesis in ")" at ")"'],
+    ['rewrite [a x;', 'missing terminating ] for character class in "[a"'],
+    ['rewrite *a x;', 'quantifier does not follow a repeatable item in "*a" at "*a"'],
+    ['rewrite "a{2,1}" x;', 'numbers out of order in {} quantifier in "a{2,1}" at "}"'],
+    ['location ~ (a {}', 'missing closing parenthesis in "(a"'],
+    ['if ($uri ~ "(a") {}', 'missing closing parenthesis in "(a"'],
+  ])('refuses the regular expression of %s', (directive, reason) => {
+    expect(errorOf(`http { server { ${directive} } }`)).toBe(`pcre2_compile() failed: ${reason} in /nginx.conf:1`);
+  });
+
+  it.each([
+    'rewrite ^/(?<a>[^)(]++)\\((?>.*?)$ x;',
+    'rewrite (?i)[]([:alpha:]] x;',
+    'if ($uri ~ ^/(a|b)) {}',
+    'if ( $uri ~* (a) ) {}',
+    'location /( {}',
+  ])('accepts %s', (directive) => expect(errorOf(`http { server { ${directive} } }`)).toBeUndefined());
+
   it('reads includes, and limits their nesting', () => {
     expect(errorOf('http {\ninclude /conf.d/*.conf; }', { '/conf.d/a.conf': '\n\nlisen 80;' })).toBe(
       'unknown directive "lisen" in /conf.d/a.conf:3',

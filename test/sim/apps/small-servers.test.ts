@@ -199,3 +199,27 @@ describe('httpbin', () => {
     expect(JSON.parse(web.ask('/headers').body)).toEqual({ headers: { Host: ['shop'], 'User-Agent': ['curl/8'] } });
   });
 });
+
+describe('redis', () => {
+  const ran = (script: string) => {
+    const node = booted();
+    const pod = runPod(node, 'db', 'redis:7', ['sh', '-c', script]);
+    node.run(3);
+    return { exitCode: pod.status().exitCode, log: node.log(pod.log).join('\n') };
+  };
+
+  it('dies of a segmentation fault if its configuration includes itself', () => {
+    expect(ran('echo include /tmp/r.conf > /tmp/r.conf; exec redis-server /tmp/r.conf').exitCode).toBe(139);
+  });
+
+  it('takes only an amount of memory for maxmemory', () => {
+    const { log } = ran('redis-server & sleep 1; for v in banana 2MB; do redis-cli config set maxmemory $v; done');
+    expect(log).toMatch(
+      /CONFIG SET failed \(possibly related to argument 'maxmemory'\) - argument must be a memory value\s+OK/,
+    );
+    expect(ran('exec redis-server --maxmemory 1.5mb')).toEqual({
+      exitCode: 1,
+      log: expect.stringContaining('argument must be a memory value'),
+    });
+  });
+});

@@ -1,6 +1,7 @@
 /** The errors that nginx finds in what the directives of a configuration say. */
 
 import { allDirectives, bytesIn, type Directive, durationMs } from './config.ts';
+import { patternProblem } from './pattern-problem.ts';
 import { named } from './scopes.ts';
 import { patternOf } from './servers.ts';
 import { isBuiltIn, VARIABLE } from './variables.ts';
@@ -18,10 +19,28 @@ function findProblem(http: readonly Directive[]): string | undefined {
   const all = allDirectives(http);
   const formats = ['combined', ...named(http, 'log_format').map(({ args }) => args[0])];
   const problems = all.flatMap((each) => {
-    const problem = valueProblem(each, formats);
+    const problem = patternProblem(patternIn(each)) ?? valueProblem(each, formats);
     return problem === undefined ? locationProblems(each) : `${problem} in ${each.place}`;
   });
   return problems[0] ?? unknownVariable(all);
+}
+
+/** @returns the regular expression of a directive; empty if it has none */
+function patternIn(directive: Directive): string {
+  const { name, args } = directive;
+  if (name === 'rewrite') return args[0] ?? '';
+  if (name === 'location') {
+    const { modifier, path } = patternOf(directive);
+    return modifier.startsWith('~') ? path : '';
+  }
+  const operator = name === 'if' ? args.findIndex((arg) => /^!?~\*?$/.test(arg)) : -1;
+  // The parenthesis that ends the condition is a word of its own, or the end of the pattern's word.
+  return operator < 0
+    ? ''
+    : args
+        .slice(operator + 1)
+        .join('')
+        .replace(/\)$/, '');
 }
 
 function valueProblem({ name, args }: Directive, formats: readonly (string | undefined)[]): string | undefined {

@@ -95,10 +95,10 @@ function start(me: ServerMemory, io: Io): void {
   log(io, 'C', `* Redis version=${store.version}, bits=64, commit=00000000, modified=0, pid=1, just started`);
   if (args[0]?.startsWith('-') !== false)
     log(io, 'C', '# Warning: no config file specified, using the default config.');
-  const problem = configure(args, store, io);
-  if (problem !== undefined) {
-    for (const line of problem.split('\n')) io.log(line);
-    io.exit(1);
+  const failure = configure(args, store, io);
+  if (failure !== undefined) {
+    for (const line of failure.lines) io.log(line);
+    io.exit(failure.exitCode);
     return;
   }
   for (const name of lackingSettings(store)) io.log(`not simulated: the setting ${name} of redis`);

@@ -25,13 +25,17 @@ export const REDIS_SETTINGS: Readonly<Record<string, string>> = {
   timeout: '0',
 };
 
+/** Missing digits count as 0. @source redis src/util.c memtoull */
+const MEMORY = /^(\d*)([kmg]?b?)$/i;
+
 /** Value of a setting in `CONFIG GET`: `2mb` is 2097152. */
 export function redisSetting(name: string, value: string): string {
-  const match = name === 'maxmemory' ? /^(\d+)([kmg]?b?)$/i.exec(value) : null;
-  if (match === null) return value.replace(/^"(.*)"$/, '$1');
-  const unit = match[2]!.toLowerCase();
+  const plain = value.replace(/^"(.*)"$/, '$1');
+  const [, digits, written = ''] = (name === 'maxmemory' && MEMORY.exec(plain)) || [];
+  if (digits === undefined) return plain;
+  const unit = written.toLowerCase();
   const base = unit.endsWith('b') && unit.length > 1 ? 1_024 : 1_000;
-  return String(Number(match[1]) * pow(base, ' kmg'.indexOf(unit[0] === 'b' ? ' ' : (unit[0] ?? ' '))));
+  return String(Number(digits) * pow(base, ' kmg'.indexOf(unit[0] === 'b' ? ' ' : (unit[0] ?? ' '))));
 }
 
 /** The range of each numeric setting. */
@@ -48,6 +52,8 @@ const POLICIES =
 export function settingProblem(name: string, values: readonly string[]): string | undefined {
   if (name === 'maxmemory-policy' && !POLICIES.split(', ').includes(redisSetting(name, values.join(' '))))
     return `argument(s) must be one of the following: ${POLICIES}`;
+  if (name === 'maxmemory' && !MEMORY.test(values.join(' ').replace(/^"(.*)"$/, '$1')))
+    return 'argument must be a memory value';
   const [min, max] = NUMBERS[name] ?? [];
   if (min === undefined || max === undefined) return undefined;
   const text = redisSetting(name, values.join(' '));
@@ -73,18 +79,30 @@ export function lackingSettings(store: RedisStore): string[] {
 /** Older names have `slave` for `replica`. */
 export const settingName = (name: string) => name.toLowerCase().replace('slave', 'replica');
 
-/** Reads arguments such as `redis-server /etc/redis.conf --maxmemory 2mb`. @returns an error message if it cannot start */
+export interface StartFailure {
+  readonly exitCode: number;
+  readonly lines: readonly string[];
+}
+
+const fatal = (...lines: string[]): StartFailure => ({ exitCode: 1, lines });
+/** Redis follows a circle of `include`s until its stack overflows, and dies of SIGSEGV without a message. */
+const SEGMENTATION_FAULT: StartFailure = { exitCode: 139, lines: [] };
+
+/** Reads arguments such as `redis-server /etc/redis.conf --maxmemory 2mb`. @returns why it cannot start */
 export function configure(
   args: readonly string[],
   { settings, version, renamed }: RedisStore,
   io: Io,
-): string | undefined {
+): StartFailure | undefined {
   const [path = ''] = args;
   const lines: string[] = [];
   if (path !== '' && !path.startsWith('-')) {
     const text = io.readFile(path);
     if (text === undefined)
-      return `*** FATAL CONFIG FILE ERROR ***\nFatal error, can't open config file '${path}': No such file or directory`;
+      return fatal(
+        '*** FATAL CONFIG FILE ERROR ***',
+        `Fatal error, can't open config file '${path}': No such file or directory`,
+      );
     lines.push(...text.split('\n'));
   }
   const rest = path.startsWith('-') ? args : args.slice(1);
@@ -95,14 +113,21 @@ export function configure(
       .split(/(?:^| )--/)
       .slice(1),
   );
-  for (const [index, line] of withIncluded(lines, io).entries()) {
+  const all = withIncluded(lines, io);
+  if (all === undefined) return SEGMENTATION_FAULT;
+  for (const [index, line] of all.entries()) {
     const [given = '', ...values] = line.trim().split(/\s+/);
     const name = settingName(given);
     if (name === '' || name.startsWith('#')) continue;
     const problem =
       values.length === 0 && name !== 'sentinel' ? 'wrong number of arguments' : settingProblem(name, values);
     if (problem !== undefined)
-      return `*** FATAL CONFIG FILE ERROR (Redis ${version}) ***\nReading the configuration file, at line ${index + 1}\n>>> '${line.trim()}'\n${problem}`;
+      return fatal(
+        `*** FATAL CONFIG FILE ERROR (Redis ${version}) ***`,
+        `Reading the configuration file, at line ${index + 1}`,
+        `>>> '${line.trim()}'`,
+        problem,
+      );
     if (name === 'rename-command') {
       const [command = '', other = ''] = values;
       renamed.set(command.toLowerCase(), other.replace(/^"(.*)"$/, '$1').toLowerCase());
@@ -114,10 +139,19 @@ export function configure(
   return undefined;
 }
 
-/** Replaces each `include` and `aclfile` by the lines of its file. */
-function withIncluded(lines: readonly string[], io: Io): readonly string[] {
-  return lines.flatMap((line) => {
+/**
+ * Replaces each `include` and `aclfile` by the lines of its file.
+ * @param open  the files that lead to these lines
+ * @returns     undefined if a file includes itself
+ */
+function withIncluded(lines: readonly string[], io: Io, open: readonly string[] = []): string[] | undefined {
+  const all: (readonly string[])[] = [];
+  for (const line of lines) {
     const [, path] = /^\s*(?:include|aclfile)\s+"?([^\s"]+)/.exec(line) ?? [];
-    return path === undefined ? line : withIncluded((io.readFile(path) ?? '').split('\n'), io);
-  });
+    if (path !== undefined && open.includes(path)) return undefined;
+    const own = path === undefined ? [line] : withIncluded((io.readFile(path) ?? '').split('\n'), io, [...open, path]);
+    if (own === undefined) return undefined;
+    all.push(own);
+  }
+  return all.flat();
 }
