@@ -10,6 +10,7 @@ import type { Ingress, Service } from '../../k8s/api/types.ts';
 import { type ApiClient, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { type Caches, defineInformers } from '../../k8s/client/informer.ts';
 import { logrus } from '../../k8s/client/logrus.ts';
+import { reportLimit } from '../../k8s/client/object-limit.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
@@ -18,7 +19,6 @@ import { pow } from '../../lib/engine/more-math.ts';
 import { STRING, slice, struct, unmarshal } from '../../lib/go-unmarshal.ts';
 import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { type ContextArgs, clientEvent, exitCleanly, type HttpEvent } from '../shared/program.ts';
-import { reportLimit } from '../shared/unsimulated.ts';
 import {
   absentAnnotations,
   absentRecords,

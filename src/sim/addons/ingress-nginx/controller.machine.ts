@@ -18,6 +18,7 @@ import { createEventRecorder, type EventRecorder, recordEvent, referenceTo } fro
 import { type Caches, type Change, defineInformers } from '../../k8s/client/informer.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import { createElection, type Election, type ElectionEvent, startElection } from '../../k8s/client/leader-election.ts';
+import { reportLimit } from '../../k8s/client/object-limit.ts';
 import type { ReplyEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
@@ -35,7 +36,6 @@ import {
 import { type ContextArgs, clientEvent, exitCleanly, type HttpEvent } from '../shared/program.ts';
 import { selfSigned } from '../shared/self-signed.ts';
 import { serviceOfSlice } from '../shared/service-endpoints.ts';
-import { reportLimit } from '../shared/unsimulated.ts';
 import { configure, type Server, type Watched } from './configuration.ts';
 import { type ClassResult, ingressClassOf } from './ingress-class.ts';
 import { newMetrics, nginxMetrics } from './metrics.ts';

@@ -9,6 +9,7 @@
 import type { KubeList, KubeObject, Pod, StatefulSet } from '../../k8s/api/types.ts';
 import { type ApiClient, createApiClient, handleApiClientEvent, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { type Caches, type Delta, defineInformers } from '../../k8s/client/informer.ts';
+import { reportLimit } from '../../k8s/client/object-limit.ts';
 import {
   api,
   apiObject,
@@ -215,19 +216,19 @@ function work({ context: { me, io }, event }: ActionArgs<Operator, OperatorEvent
   } else if (event.type === WORK_DUE) add(me.queue, event.key);
   else
     informers.event(me.caches, client, io, event, (cache, delta) => {
-      tellLimit(io, delta);
+      renewLimit(io, delta);
       onChange(me, cache, delta);
     });
   for (let key = nextKey(me); key !== undefined; key = nextKey(me)) continueTask(me, io, key);
 }
 
-function tellLimit(io: Io, { type, object, old }: Delta): void {
-  const { generation, name, namespace = '', uid = '' } = object.metadata;
+function renewLimit(io: Io, { type, object, old }: Delta): void {
+  const { generation, uid = '' } = object.metadata;
   if (!object.apiVersion.startsWith(`${GROUP}/`) || (type === 'updated' && old?.metadata.generation === generation))
     return;
   io.endLimits(uid);
   const limit = type === 'deleted' ? undefined : limitOf(object);
-  if (limit !== undefined) io.meetLimit(limit, { object: { kind: object.kind, namespace, name, uid } });
+  if (limit !== undefined) reportLimit(io, object, limit);
 }
 
 /** Only those that are installed. */

@@ -47,10 +47,10 @@ const SELECTOR = names('matchExpressions matchLabels');
 const NAMESPACES = names('any matchNames');
 const RELABELING = names('action modulus regex replacement separator sourceLabels targetLabel');
 
-/** @returns a sentence `not simulated: …`, or undefined if the operator acts on the whole object */
+/** @returns what follows `not simulated: `, or undefined if the operator acts on the whole object */
 export function limitOf(object: KubeObject): string | undefined {
   const known = SPECS[object.kind];
-  if (known === undefined) return `not simulated: the kind ${object.kind}. The operator does not act on it.`;
+  if (known === undefined) return `the kind ${object.kind}. The operator does not act on it.`;
   const { shards, ...spec } = record(object, 'spec');
   const fields = [
     ...(Number(shards ?? 1) > 1 ? ['spec.shards'] : []),
@@ -62,7 +62,7 @@ export function limitOf(object: KubeObject): string | undefined {
     ),
   ];
   if (fields.length === 0) return undefined;
-  return `not simulated: ${fields.join(', ')} of a ${object.kind}. A real cluster acts on such a field, or refuses it as unknown.`;
+  return `${fields.join(', ')} of a ${object.kind}. A real cluster acts on such a field, or refuses it as unknown.`;
 }
 
 function othersOfEndpoint(endpoint: JsonObject, path: string): string[] {

@@ -1,5 +1,6 @@
 /** The Middleware `headers`: CORS, security headers and custom ones. @source pkg/middlewares/headers */
 
+import { withoutHeaders } from '../../apps/shared/http-text.ts';
 import type { StringMap } from '../../k8s/api/types.ts';
 import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { matchesGoRegex } from '../../lib/regex/go-regex.ts';
@@ -67,7 +68,5 @@ function withValues(headers: StringMap): StringMap {
 
 /** An empty value removes a header. */
 export function changed(headers: StringMap, change: StringMap): StringMap {
-  const names = new Set(Object.keys(change).map((name) => name.toLowerCase()));
-  const kept = Object.entries(headers).filter(([name]) => !names.has(name.toLowerCase()));
-  return { ...Object.fromEntries(kept), ...withValues(change) };
+  return { ...withoutHeaders(headers, Object.keys(change)), ...withValues(change) };
 }

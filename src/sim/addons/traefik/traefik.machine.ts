@@ -8,6 +8,7 @@
 import type { Ingress, KubeObject, StringMap } from '../../k8s/api/types.ts';
 import { type ApiClient, apiRequest, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { type Caches, defineInformers } from '../../k8s/client/informer.ts';
+import { reportLimit } from '../../k8s/client/object-limit.ts';
 import { reportUnsimulated } from '../../k8s/client/settings/unsimulated.ts';
 import type { ReplyEvent, RequestEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
@@ -26,7 +27,7 @@ import { selfSigned } from '../shared/self-signed.ts';
 import { serviceOfSlice } from '../shared/service-endpoints.ts';
 import { stickTo, stuckTo } from '../shared/sticky-cookie.ts';
 import { type KeyPair, keyPairOf } from '../shared/tls-secret.ts';
-import { refusal, reportLimit } from '../shared/unsimulated.ts';
+import { refusal } from '../shared/unsimulated.ts';
 import { GATEWAY_GROUP } from './gateway-api.ts';
 import { type GatewayObjects, gatewayRouters } from './gateway-routers.ts';
 import { type IngressObjects, ingressRouters, isOwnIngress } from './ingress-routers.ts';

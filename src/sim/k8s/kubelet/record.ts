@@ -33,12 +33,6 @@ export function recordPodEvent(
   record(me, io, podReference(pod), type, reason, message);
 }
 
-/** Tells the user that a real kubelet would treat this pod differently. */
-export function tellLimit(io: Io, { pod: { metadata }, uid }: PodWorker, what: string): void {
-  const { name, namespace = 'default' } = metadata;
-  io.meetLimit(`not simulated: ${what}`, { object: { kind: 'Pod', namespace, name, uid } });
-}
-
 /** @source pkg/kubelet/kubelet_node_status.go nodeRefWithUID */
 export function recordNodeEvent(
   me: KubeletMemory,

@@ -10,12 +10,13 @@ import { podCgroups } from '../../api/protocols/pod-cgroups.ts';
 import type { Pod } from '../../api/types.ts';
 import type { Delta } from '../../client/informer.ts';
 import { klog } from '../../client/klog.ts';
+import { reportLimit } from '../../client/object-limit.ts';
 import { SERVICES_NOT_READ } from '../containers/container-actions.ts';
 import { RESTART_COUNT } from '../containers/container-config.ts';
 import { requestSync } from '../containers/probe-timers.ts';
 import type { KubeletMemory } from '../memory.ts';
 import { environmentView } from '../objects.ts';
-import { recordPodEvent, tellLimit } from '../record.ts';
+import { recordPodEvent } from '../record.ts';
 import { adoptInto } from '../relist.ts';
 import { criRequest } from '../runtime.ts';
 import { setTimer } from '../timers.ts';
@@ -107,7 +108,8 @@ export function addPod(me: KubeletMemory, io: Io, pod: Pod, isStatic: boolean): 
   if (adopted !== undefined) {
     const isRestart = !isOver && me.copy === undefined && me.savedContainers === undefined;
     const reason = isRestart ? laterRejection(me, worker)?.reason : undefined;
-    if (reason !== undefined) tellLimit(io, worker, `a restarted kubelet's rejection of this running pod (${reason})`);
+    if (reason !== undefined)
+      reportLimit(io, worker.pod, `a restarted kubelet's rejection of this running pod (${reason})`);
     adoptInto(me, io, worker, adopted);
     // The list dates from the kubelet's start, which may be long ago if the API server was unreachable.
     me.relist.add(worker.uid);

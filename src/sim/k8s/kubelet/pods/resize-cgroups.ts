@@ -10,8 +10,9 @@ import { aggregateText } from '../../api/field-error.ts';
 import type { CgroupLimits, ContainerLimits, ContainerStats, CriResult } from '../../api/protocols/cri.ts';
 import { leftBytesOf, nodeMemory } from '../../api/protocols/node-memory.ts';
 import { podCgroups } from '../../api/protocols/pod-cgroups.ts';
+import { reportLimit } from '../../client/object-limit.ts';
 import type { KubeletMemory } from '../memory.ts';
-import { recordPodEvent, tellLimit } from '../record.ts';
+import { recordPodEvent } from '../record.ts';
 import { type CriTag, criRequest } from '../runtime.ts';
 import { containerLimits, currentPodLimits, podCgroupLimits } from './pod-cgroup.ts';
 import {
@@ -70,7 +71,11 @@ export function resizeCgroups(
   const hasOwnLimit = ({ container }: Change) =>
     containerSpec(worker.pod, container.name)?.resources?.limits?.['memory'] !== undefined;
   if (problem !== undefined && !changes.filter(lowersMemory).some(hasOwnLimit))
-    tellLimit(io, worker, "the OOM kill when only a pod's own memory limit falls below its usage; the resize waits");
+    reportLimit(
+      io,
+      worker.pod,
+      "the OOM kill when only a pod's own memory limit falls below its usage; the resize waits",
+    );
   if (problem !== undefined) fail(me, io, worker, problem);
   else apply(me, io, worker, wants, changes);
 }

@@ -9,9 +9,10 @@ import { parseTime } from '../../../lib/time/time.ts';
 import { semanticEqual } from '../../api/equal.ts';
 import { podQosClass, podRequests } from '../../api/pods/pod-resources.ts';
 import type { Container, Pod, ResourceList } from '../../api/types.ts';
+import { reportLimit } from '../../client/object-limit.ts';
 import type { KubeletMemory } from '../memory.ts';
 import { environmentView } from '../objects.ts';
-import { recordPodEvent, tellLimit } from '../record.ts';
+import { recordPodEvent } from '../record.ts';
 import { setUpVolumes, showsResources } from '../volumes/volumes.ts';
 import { isCritical, lackingResources, type Rejection } from './admission.ts';
 import { resizeCgroups } from './resize-cgroups.ts';
@@ -121,7 +122,8 @@ function allocate(me: KubeletMemory, io: Io, worker: PodWorker): boolean {
   const isTakenBack = hasSameResources(before, pod);
   const lacking = isTakenBack ? undefined : lackingResources(me, worker);
   if (lacking !== undefined) {
-    if (isCritical(worker)) tellLimit(io, worker, 'preempting other pods for the resize of a critical pod; it waits');
+    if (isCritical(worker))
+      reportLimit(io, worker.pod, 'preempting other pods for the resize of a critical pod; it waits');
     defer(me, io, worker, lacking);
     return false;
   }
