@@ -26,7 +26,7 @@ async function sandboxWithWebsite(): Promise<OpenTutor> {
   const screen = await open({ world: booted('small'), isOld: true, isRunning: true });
   // The first `scale` loads its code. A second press would interrupt it if that took long.
   await screen.run('kubectl create deployment web --image=nginx; kubectl scale deployment web --replicas=2');
-  await screen.sees('Deployment web · 2/2');
+  await screen.sees('Deployment web · wants 2, has 2');
   return screen;
 }
 

@@ -49,7 +49,7 @@ test('a learner takes the drafts, loses a file, gets it back, and sees the café
 
   await app.run("sed -i 's/targetPort: 80/targetPort: 9898/' service.yaml");
   await tried();
-  await app.sees(/Deployment cafe · \d\/1[\s\S]*got "greetings from podinfo v6.14.1"[\s\S]*Stage passed/);
+  await app.sees(/Deployment cafe · (\d\/1|wants 1)[\s\S]*got "greetings from podinfo v6.14.1"[\s\S]*Stage passed/);
   expect(app.bug()).toBeUndefined();
 });
 

@@ -101,7 +101,7 @@ test('`map` switches the scene in place and back, also from the X-ray', async ()
     await app.run('xray etcd');
     await app.run('map');
     await app.run('echo still here');
-    expect(app.screen()).toMatch(/Deployment web wants 1[\s\S]*\n still here/);
+    expect(app.screen()).toMatch(/Deployment web · wants 1[\s\S]*\n still here/);
     expect(app.screen()).not.toContain('╭ node-1');
     await leave();
     expect(app.screen()).toContain('╭ node-1');

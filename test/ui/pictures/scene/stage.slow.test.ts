@@ -39,7 +39,7 @@ describe('the stage', () => {
     const picture = await stage('etcd');
     expect([picture.attention.solid, whole.attention.solid]).toEqual([['etcd', 'cp-1/etcd'], undefined]);
     expect(placesOf(picture)).toEqual(placesOf(whole));
-    expect(textOf(await stage('addons'))).toContain('● Deployment coredns · 2/2');
+    expect(textOf(await stage('addons'))).toContain('● Deployment coredns · wants 2, has 2');
   });
 
   it.each(['etcd', 'kubelet', 'pod-network', 'packet', 'scheduler', 'controller'])(

@@ -25,7 +25,7 @@ import { plannedLinksOf } from './planned-links.ts';
 import { tierOf } from './tier-of.ts';
 import { tiersOf, type Wanted } from './tiers.ts';
 import { bySenderAtWalls, stoppedAtWalls } from './walls.ts';
-import { wantedOf } from './wanted.ts';
+import { chartsLoad, wantedOf } from './wanted.ts';
 
 const mostVisitors = 3;
 
@@ -109,7 +109,7 @@ function arranged(subject: View): ByOwnerScene {
 /** A caller is drawn if the entries name it, or if it calls something that is drawn. */
 function isShown({ entries }: Subject, { named, targets }: Wanted, { visitor, way }: Caller): boolean {
   const isNamed = [...namesOfEntries(entries, 'client'), ...named].includes(visitor.key);
-  return isNamed || way.some((each) => targets.includes(each));
+  return isNamed || (!chartsLoad(entries) && way.some((each) => targets.includes(each)));
 }
 
 /** @param sender  a machine, or the target of a pod */

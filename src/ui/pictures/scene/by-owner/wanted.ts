@@ -4,7 +4,7 @@ import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/obje
 import type { Caller } from '../../facts/traffic/callers.ts';
 import { isRoute, isService } from '../../facts/traffic/routes.ts';
 import type { View } from '../../facts/view.ts';
-import { hasEntry } from '../../subject/entries.ts';
+import { hasEntry, targetsOfEntries } from '../../subject/entries.ts';
 import { applicationsIn } from '../../subject/touched.ts';
 import { chosenOf, madeOf, namedOf, showsAllMade } from '../chosen.ts';
 import { isEntrance, RELEASE } from './plan.ts';
@@ -33,11 +33,17 @@ export function wantedOf(subject: View, callers: readonly Caller[]): Wanted {
   // If the entries choose among the things of a namespace, a change of that namespace brings no others.
   const chosenFrom = own.map((target) => `namespace/default/${partsOfTarget(target).namespace}`);
   const touched = isUnnamed ? madeOf(subject) : chosenOf(subject).filter((target) => !chosenFrom.includes(target));
-  const chosen = [...named, ...touched.flatMap(withParts)];
+  const isLoad = (target: string) => chartsLoad(entries) && partsOfTarget(target).kind === 'pod';
+  const chosen = [...named, ...touched.filter((target) => !isLoad(target)).flatMap(withParts)];
   const ways = callers.flatMap(({ way }) =>
     way.some((target) => chosen.includes(target)) ? way.filter((each) => isEntrance(each) || isService(each)) : [],
   );
   return { targets: [...new Set([...chosen, ...ways])], named, isWhole };
+}
+
+/** Where the entries name an autoscaler, its chart stands for the pods that make the load, which would take its room. An entry may still name them. */
+export function chartsLoad(entries: View['entries']): boolean {
+  return targetsOfEntries(entries).some((target) => partsOfTarget(target).kind === 'horizontalpodautoscaler');
 }
 
 /** In the order of their names, so that each keeps its place. */
