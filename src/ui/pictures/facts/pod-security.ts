@@ -1,18 +1,14 @@
 /** Pod Security: the levels that a namespace asks for, the level that a pod meets, and the pods that the API server refuses. */
-import { apiRequests } from '../../../sim/cluster/observe/close-ups/api-requests.ts';
 import { runningContainersOf } from '../../../sim/cluster/observe/close-ups/node-pods.ts';
 import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import { type CheckedPod, LEVELS, type Rule, violations } from '../../../sim/k8s/api/pods/pod-security-checks.ts';
 import type { KubeObject, Pod, PodSpec, StringMap } from '../../../sim/k8s/api/types.ts';
-import { neutraliseLine } from '../../words/line.ts';
 import { hasEntry } from '../subject/entries.ts';
 import { all } from '../subject/objects.ts';
 import type { Subject } from '../subject/subject.ts';
 import { securityWords } from './pod-security-words.ts';
-import { podWords } from './pods/words.ts';
 import { remark } from './remark.ts';
-import { broken, type Detail, type Pod as PodThing, type Thing } from './thing.ts';
-import { lastChangeUs } from './traffic/changes.ts';
+import type { Detail, Thing } from './thing.ts';
 
 const LABEL = 'pod-security.kubernetes.io/';
 const MODES = ['enforce', 'warn', 'audit'] as const;
@@ -56,29 +52,6 @@ export function gateOf({ language, world }: Subject, namespace: string): Thing |
 /** The entry `security` asks for the frame of each namespace. The sandbox draws it around the pods that a gate protects. */
 export function needsFrame(subject: Subject, namespace: string): boolean {
   return isAsked(subject) || (!subject.focus && gateOf(subject, namespace) !== undefined);
-}
-
-/** The pods of the user's last change that the API server has refused. They leave no object, so only the record of requests knows them. */
-export function refusedPodsOf(subject: Subject, namespace: string): PodThing[] {
-  const { language, world } = subject;
-  const sinceUs = lastChangeUs(subject, () => false);
-  const names = apiRequests(world.kernel.state)
-    .filter(({ at, isByUser, refusedBy }) => isByUser && at >= sinceUs && refusedBy?.name === 'PodSecurity')
-    .filter(({ target }) => target.verb === 'create' && target.resource === 'pods' && target.namespace === namespace)
-    .map(({ target }) => neutraliseLine(target.name));
-  return [...new Set(names)].map((name) => ({
-    key: `refused/${namespace}/${name}`,
-    shape: 'pod',
-    kind: 'Pod',
-    name,
-    group: '',
-    node: '',
-    details: [],
-    lifecycle: 'wanted',
-    isMissing: true,
-    isRefused: true,
-    ...broken(podWords[language].refused),
-  }));
 }
 
 /** The strictest level that a pod meets, and for the entry `security` the user that it really runs as. */

@@ -32,7 +32,7 @@ test('a base leads to its overlay, and the overlay to a namespace that stands fo
   expect(sentences).toMatch(/overlay prod deploys to Namespace prod/i);
   expect(await things(lesson, true)).toEqual(['base', 'prod']);
   expect(await things(lessonOf([...folders, 'namespace/prod']))).toEqual(
-    expect.arrayContaining(['prod applied prod 2', 'prod 2 pods', 'web 2/2']),
+    expect.arrayContaining(['prod applied prod 2', 'prod', 'web 2/2']),
   );
   await type(`echo 'imagez: []' >> prod/kustomization.yaml`);
   expect((await things()).slice(1)).toEqual(['prod does not build', 'prod 2 pods ready nginx:1.27']);

@@ -1,6 +1,7 @@
 /** Pod Security is a gate in the frame of its namespace. A pod that it refuses was never inside, so it stands before the gate. */
-import { gateOf, refusedPodsOf } from '../../facts/pod-security.ts';
+import { gateOf } from '../../facts/pod-security.ts';
 import { securityWords } from '../../facts/pod-security-words.ts';
+import { refusedPodsOf } from '../../facts/refused-pods.ts';
 import { broken, type Link, type Owner, type Pod } from '../../facts/thing.ts';
 import type { Subject } from '../../subject/subject.ts';
 import type { ByOwnerScene, Group } from '../cluster-scene.ts';
