@@ -1,7 +1,7 @@
 /** On which page an answer gets which verdict, in a world of plain data. */
 import { expect, test } from 'vitest';
 import type { Question } from '../../../src/lessons/format/lesson/lesson.ts';
-import { answeredQuestionsOf, isConfirmed, verdictsAt } from '../../../src/lessons/run/verdicts.ts';
+import { answeredQuestionsOf, isDecided, verdictsAt } from '../../../src/lessons/run/verdicts.ts';
 import { fakeLesson, fakeRun } from '../fake-lesson.ts';
 
 const lessonAsking = (ask: Partial<Question>) =>
@@ -69,10 +69,10 @@ test.each<[Partial<Question>, string, string]>([
 
 test.each([
   ['200 yes', true],
-  ['200 no', false],
+  ['200 no', true],
   ['yes 503', false],
-])('a hypothesis after "%s" is confirmed: %s', async (script, expected) => {
-  expect(isConfirmed(await played(HYPOTHESIS, script), 'guess')).toBe(expected);
+])('a hypothesis after "%s" is decided: %s', async (script, expected) => {
+  expect(isDecided(await played(HYPOTHESIS, script), 'guess')).toBe(expected);
 });
 
 test.each<[Partial<Question>, string]>([

@@ -1,6 +1,4 @@
 /** The outline of a story is for a learner of the first steps, who knows the control plane, nodes, pods and Services, but no component. */
-import { isFirstStep } from '../../../lessons/format/lesson/course.ts';
-import type { Focus } from '../subject/focus.ts';
 import type { Hop } from './hops.ts';
 
 const BETWEEN_COMPONENTS: readonly Hop['kind'][] = [
@@ -12,10 +10,6 @@ const BETWEEN_COMPONENTS: readonly Hop['kind'][] = [
   'rules',
   'removed',
 ];
-
-export function getsOutline(focus: Focus | undefined): boolean {
-  return focus !== undefined && isFirstStep(focus.lesson);
-}
 
 /** A hop that is left out only moves the moment of the hop before it. New pods get their nodes in the hop that creates them. */
 export function outlineOf(hops: readonly Hop[]): Hop[] {

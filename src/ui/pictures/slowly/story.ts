@@ -7,7 +7,7 @@ import { SECOND } from '../../../sim/lib/units.ts';
 import type { Change } from '../mechanism/change.ts';
 import type { Subject } from '../subject/subject.ts';
 import { createHops, type Hop } from './hops.ts';
-import { getsOutline, outlineOf } from './outline.ts';
+import { outlineOf } from './outline.ts';
 import { commandsOfPrograms, requestsOfPrograms } from './program-facts.ts';
 
 export interface Story {
@@ -47,7 +47,7 @@ export function* storyOf(
   const start = yield* world.forkInPieces(Math.max(0, change.atUs - 1));
   const all = yield* hopsAfter(change, start.fork(), inputs, { isSecret, latestUs });
   if (all.length === 0) return undefined;
-  const isOutline = getsOutline(focus);
+  const isOutline = focus?.isFirstStep === true;
   const hops = isOutline ? outlineOf(all) : all;
   return { kind: 'story', change, hops, isPartial: isSecret, isOutline, start, inputs, nowUs };
 }

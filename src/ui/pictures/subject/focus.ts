@@ -11,8 +11,10 @@ import type { ProgramView } from '../../cluster/parts-view.ts';
 export interface Focus {
   readonly lesson: Pick<
     Lesson,
-    'demo' | 'id' | 'isFromPack' | 'namespace' | 'goals' | 'mode' | 'picture' | 'requests' | 'track'
+    'demo' | 'namespace' | 'goals' | 'mode' | 'picture' | 'requests' | 'track'
   >;
+  /** A learner of the first steps knows no component yet, and gets a replay as an outline. */
+  readonly isFirstStep?: boolean;
   /** The lesson's own picture, which that of a step replaces. */
   readonly firstPicture?: readonly string[];
   /** The entries of the earlier steps' pictures. */

@@ -170,7 +170,7 @@ function visitorLine(visitor: Visitor, pen: Pen): Block {
   const width = Math.min(pen.width, nameWidthOf(visitor, pen) + visitorField);
   const name = visitorName(visitor, pen);
   const request = requestOf(visitor, Math.floor((width - widthOf(name)) / 2));
-  const start = separated([name, request, stripOf(visitor, stripLength)]);
+  const start = separated([name, stripOf(visitor, stripLength), request]);
   const report = reportOf(visitor, width - widthOf(start) - 2, pen.scene.language);
   return { ...headed(visitor.key, separated([start, report], twoSpaces)), width };
 }

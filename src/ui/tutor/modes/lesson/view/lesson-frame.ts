@@ -1,6 +1,7 @@
 /** Adds to a step the lesson's subject, the focus of its scene, and the text that is left to read at the end. */
 
 import { controlsOfStep } from '../../../../../lessons/format/lesson/controls.ts';
+import { isFirstStep } from '../../../../../lessons/format/lesson/course.ts';
 import type { Lesson } from '../../../../../lessons/format/lesson/lesson.ts';
 import { laterPartsAt, pictureAt, showsMechanism } from '../../../../../lessons/format/lesson/pictures.ts';
 import { assignmentAt, hasGoals, lastTask, taskFor, tasksOf } from '../../../../../lessons/format/lesson/tasks.ts';
@@ -69,6 +70,7 @@ export function focusOf(run: LessonPlay, language: Language, endPage?: EndPage):
   const { isSecret } = taskOf(run, state.farthest);
   return {
     lesson: { ...lesson, goals, picture: pictureAt(lesson, stepIndex) },
+    isFirstStep: isFirstStep(lesson),
     firstPicture: lesson.picture,
     earlierEntries: lesson.steps.slice(0, stepIndex).flatMap((_, index) => pictureAt(lesson, index)),
     laterParts: laterPartsAt(lesson, stepIndex),

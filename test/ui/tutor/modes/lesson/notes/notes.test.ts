@@ -27,7 +27,7 @@ test.each([
   [{ solution: ['a'], offersRestart: true }, 'hint', text.review.needsRestart],
   [judged({ isRight: true, isPrediction: true, question: 'Why?' }), 'right', `Why?  \n✓ ${prediction.right('DNS')}`],
   [judged({ seen: 'a`b' }), 'wrong', `✗ ${hypothesis.wrong('DNS', 'Labels')}  \n${learning.inOutput} \`a'b\``],
-  [judged({ seen: 'x', reply: 'No.' }), 'wrong', `✗ ${learning.reply('DNS', 'No.')}`],
+  [judged({ seen: 'x', reply: 'No.' }), 'wrong', '✗ You chose “DNS”. No.  \nThe right answer: Labels'],
   [asked({ chosen: 'b', answer: 'b' }), 'right', `✓ ${prediction.right('Labels')}`],
   [asked({ chosen: 'a', answer: 'b' }), 'wrong', `✗ ${prediction.wrong('DNS', 'Labels')}`],
   [
@@ -36,8 +36,6 @@ test.each([
     `✓ ${hypothesis.right('Labels')}  \n${learning.inOutput} \`x\``,
   ],
   [asked({ chosen: 'a', seen: '' }), 'remark', learning.noWitness],
-  [asked({ chosen: 'a', seen: 'x' }), 'remark', `${learning.doubt}  \n${learning.inOutput} \`x\``],
-  [asked({ chosen: 'a', seen: 'x', reply: 'No.' }), 'remark', `No. ${learning.doubt}  \n${learning.inOutput} \`x\``],
 ])('%j gives one note', (changes, tone, markdown) => {
   expect(notesAfter(changes)).toMatchObject([{ tone, markdown }]);
 });

@@ -279,7 +279,7 @@ describe('a question', () => {
     ['a question without an experiment', asking({}), no, {}, { answer: 'yes' }],
     ['an open hypothesis', hypothesis, {}, saw, { isOpen: true, answer: undefined, seen: 'clue' }],
     ['a hypothesis without evidence', hypothesis, yes, {}, { isOpen: true, answer: undefined, seen: '' }],
-    ['a wrong hypothesis', hypothesis, no, saw, { isOpen: true, answer: undefined }],
+    ['a wrong hypothesis', hypothesis, no, saw, { isOpen: false, answer: 'yes' }],
     ['a confirmed hypothesis', hypothesis, yes, saw, { isOpen: false, answer: 'yes', seen: 'clue' }],
   ])('reveals its answer only when the learner can see it: %s', (_, lesson, state, own, expected) => {
     expect(view(lesson, { stepIndex: 2, ...state }, own)).toMatchObject({ kind: 'predict', question: expected });
@@ -331,7 +331,7 @@ describe('a question', () => {
   test.each<[string, WrittenLesson, State, Partial<LessonPlay>, boolean[]]>([
     ['before a prediction', prediction, { stepIndex: 2, ...no }, { shown: () => 'clue' }, [true, false, false]],
     ['before a hypothesis', hypothesis, {}, {}, [true, true, false]],
-    ['after a wrong one', hypothesis, { stepIndex: 2, ...no }, saw, [true, true, false]],
+    ['after a wrong one', hypothesis, { stepIndex: 2, ...no }, saw, [true, false, true]],
     ['after a confirmed one', hypothesis, { stepIndex: 2, ...yes }, saw, [true, false, true]],
     ['after a skipped one', hypothesis, { stepIndex: 3 }, {}, [true, false, false]],
     ['after the solution', hypothesis, { isSolutionShown: true }, {}, [true, false, true]],
