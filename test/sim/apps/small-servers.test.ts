@@ -223,3 +223,22 @@ describe('redis', () => {
     });
   });
 });
+
+describe('nginx', () => {
+  it('does not listen while it waits for the address of an upstream', () => {
+    const node = booted();
+    const script = [
+      'echo nameserver 192.168.56.99 > /etc/resolv.conf',
+      'echo "server { listen 80; location /a { proxy_pass http://catalog; } }" > /etc/nginx/conf.d/default.conf',
+      'exec nginx -g "daemon off;"',
+    ];
+    const pod = runPod(node, 'desk', 'nginx:1.27', ['sh', '-c', script.join('; ')]);
+    node.run(0.5);
+    expect(node.ask(`${pod.box.ip}:80`, { method: 'GET', path: '/' })).toMatchObject({
+      error: expect.stringContaining('refused'),
+    });
+    expect(node.log(pod.log).join()).not.toContain('[emerg]');
+    node.run(60);
+    expect(node.log(pod.log).at(-1)).toContain('host not found in upstream "catalog"');
+  });
+});

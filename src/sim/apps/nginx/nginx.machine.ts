@@ -189,39 +189,28 @@ function start(me: NginxMemory, io: Io): void {
       log(text);
     restoreConfiguration(me, io);
   } else if (me.config?.isInit === true) renderTemplates(me, io);
-  const result = readConfig(me, io);
-  if (!result.ok) {
-    emergency(me, io, result.error);
-    return;
-  }
-  me.servers = serversOf(result.directives);
-  me.workers = workersOf(io, result.directives);
-  const problem = openFiles(me, io, result.directives);
-  if (problem !== undefined) {
-    emergency(me, io, problem);
-    return;
-  }
+  load(me, io);
+}
+
+/** Comes after the lookup of the hosts, so that a server that will fail for one of them never passes a probe. @returns the error */
+function openServer(me: NginxMemory, io: Io, directives: readonly Directive[]): string | undefined {
+  me.servers = serversOf(directives);
+  me.workers = workersOf(io, directives);
+  const problem = openFiles(me, io, directives);
+  if (problem !== undefined) return problem;
   for (const port of portsOf(me)) {
-    if (!mayListen(me.config, port)) {
-      emergency(me, io, `bind() to 0.0.0.0:${port} failed (13: Permission denied)`);
-      return;
-    }
+    if (!mayListen(me.config, port)) return `bind() to 0.0.0.0:${port} failed (13: Permission denied)`;
     const tls = tlsOf(me, io, port);
-    if (typeof tls === 'string' || !io.listen(port, { tls, ...addressesOf(me, io, port) })) {
-      const taken = `bind() to 0.0.0.0:${port} failed (98: Address already in use)`;
-      emergency(me, io, typeof tls === 'string' ? tls : taken);
-      return;
-    }
+    if (typeof tls === 'string') return tls;
+    if (!io.listen(port, { tls, ...addressesOf(me, io, port) }))
+      return `bind() to 0.0.0.0:${port} failed (98: Address already in use)`;
   }
-  const unwritten = writePid(me, io, result.directives);
-  if (unwritten !== undefined) {
-    emergency(me, io, unwritten);
-    return;
-  }
-  const keepsForeground = result.directives.some(({ name, args: [value] }) => name === 'daemon' && value === 'off');
-  reportUnsimulated(io, result.directives);
+  const unwritten = writePid(me, io, directives);
+  if (unwritten !== undefined) return unwritten;
+  const keepsForeground = directives.some(({ name, args: [value] }) => name === 'daemon' && value === 'off');
+  reportUnsimulated(io, directives);
   me.isDaemon = me.home !== BITNAMI_HOME && !keepsForeground && !me.args.some((arg) => /\bdaemon\s+off\b/.test(arg));
-  lookUpHosts(me, io, result.directives);
+  return undefined;
 }
 
 function openFiles(me: NginxMemory, io: Io, directives: readonly Directive[]): string | undefined {
@@ -268,16 +257,22 @@ function configured(me: NginxMemory, io: Io): void {
   me.addresses = new Map(me.resolved);
   const name = signalName(me);
   if (me.isReloading) reconfigure(me, io);
-  else if (!isTest(me) && name === undefined) ready(me, io);
   else {
     const result = readConfig(me, io);
     if (!result.ok) emergency(me, io, result.error);
-    else if (name === undefined) test(me, io, result.directives);
-    else signal(me, io, name, result.directives);
+    else if (name !== undefined) signal(me, io, name, result.directives);
+    else if (isTest(me)) test(me, io, result.directives);
+    else ready(me, io, result.directives);
   }
 }
 
-function ready(me: NginxMemory, io: Io): void {
+function ready(me: NginxMemory, io: Io, directives: readonly Directive[]): void {
+  // Earlier releases opened the ports before the lookup, and may have saved nginx in between.
+  const problem = me.servers.length > 0 ? undefined : openServer(me, io, directives);
+  if (problem !== undefined) {
+    emergency(me, io, problem);
+    return;
+  }
   if (me.home !== BITNAMI_HOME) io.log('/docker-entrypoint.sh: Configuration complete; ready for start up');
   notice(me, io, 'using the "epoll" event method');
   notice(me, io, `nginx/${me.version}`);
