@@ -15,7 +15,6 @@ import { isOfSystem, podsOfEntry, topOwnerOf, workloadKindOf } from '../../subje
 import { oldestFirst, secondsSince } from '../ages.ts';
 import { urlOfVariable } from './callees.ts';
 import { endsOf, recentWays, samplesOf, senderOf, targetsOfWay, throughTunnel } from './requests.ts';
-import { requestOf } from './results.ts';
 import { hasName, isName, isRoute, isService, targetsOfUrl } from './routes.ts';
 import { backendsOf, boxOfPod, picks } from './services.ts';
 import { keepsCalling, loopAddressOf } from './strip.ts';
@@ -33,7 +32,7 @@ export interface Sender {
   readonly client?: string | undefined;
   /** The address that one of its commands keeps calling. */
   readonly loop?: string | undefined;
-  /** Where its requests to other URLs enter, if it keeps calling several in turn. */
+  /** Where its requests to other hosts enter, if it keeps calling several in turn. */
   readonly otherEntrances?: readonly string[] | undefined;
   /** Its recorded requests along that way, oldest first. */
   readonly requests: readonly Way[];
@@ -164,8 +163,9 @@ function withWayTaken({ focus, world }: Subject, { listed, ...sender }: Named & 
   if (!isTaken) return sender;
   const way = [...sender.way.filter(isName), ...taken];
   const alike = samples.filter((each) => targetsOfWay(world, each).at(-1) === way.at(-1));
-  const latestByUrl = new Map(isTouring ? samples.map((each) => [requestOf(world, each), each]) : []);
-  const otherEntrances = [...latestByUrl.values()].flatMap((each) => targetsOfWay(world, each).slice(0, 1));
+  const hostOf = ({ asked }: Way) => ('path' in asked ? asked.host : '');
+  const latestByHost = new Map(isTouring ? samples.map((each) => [hostOf(each), each]) : []);
+  const otherEntrances = [...latestByHost.values()].flatMap((each) => targetsOfWay(world, each).slice(0, 1));
   return { ...sender, way, otherEntrances, requests: alikeTo(sender.requests, alike) };
 }
 
