@@ -8,8 +8,8 @@ setup: k create cronjob <task> --image=busybox:1.37 --schedule='30 <hour> * * *'
 settle: 0s
 picture: [cronjob/<task>, job/<job>]
 text:
-  en: A CronJob sends a report every night, but today it is needed at once. Run the same task now, as a Job named `<job>`.
-  es: Un CronJob envía un informe cada noche, pero hoy hace falta ya. Ejecuta la misma tarea ahora, como un Job llamado `<job>`.
+  en: A CronJob sends a report every night, but today it is needed at once. Run the same task now, as a Job named `<job>`. `kubectl create job --help` lists the flags.
+  es: Un CronJob envía un informe cada noche, pero hoy hace falta ya. Ejecuta la misma tarea ahora, como un Job llamado `<job>`. `kubectl create job --help` lista los flags.
 goals:
   sent:
     en: The Job `<job>` has sent the report. The CronJob keeps its schedule.

@@ -1,6 +1,6 @@
 title: { en: "Fresh pods, the same version", es: "Pods nuevos, la misma versión" }
 skills: [rollouts]
-study: [rolling-update]
+study: [first-configmap]
 minutes: 1
 draw: { replicas: 2..3 }
 setup: |
