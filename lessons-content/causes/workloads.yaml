@@ -53,7 +53,7 @@ causes:
     study: [impatient-probe]
     skills: [probes]
     subject: Deployment/<namespace>/<app>
-    marks: { en: readiness probe asks <port>; <app> has <appPort>, es: la sonda de readiness usa <port>; <app> tiene <appPort> }
+    marks: { en: readiness probe asks <port>; <app> has <appPort>, es: la sonda usa <port>; <app> tiene <appPort> }
     draw: { port: [8081, 9102] }
     log: { en: "health checks aligned with the other teams", es: "comprobaciones de salud igualadas con las de otros equipos" }
     breaks: "k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, readinessProbe: {httpGet: {port: <port>}}}]}}}'"
@@ -66,7 +66,7 @@ causes:
     study: [impatient-probe]
     skills: [probes]
     subject: Deployment/<namespace>/<app>
-    marks: { en: liveness probe gives up before <app> starts, es: la sonda de liveness no deja arrancar a <app> }
+    marks: { en: liveness probe gives up before <app> starts, es: la sonda mata a <app> antes de arrancar }
     log: { en: "hung processes should be detected faster", es: "los procesos colgados deben detectarse antes" }
     breaks: "k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, livenessProbe: {tcpSocket: {port: <appPort>}, periodSeconds: 1, failureThreshold: 1}}]}}}'"
     look: k describe deployment <app>

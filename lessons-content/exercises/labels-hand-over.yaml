@@ -10,8 +10,8 @@ setup: |
 settle: 5s
 picture: [labels]
 text:
-  en: The label `team` says who owns a pod. The team `<team>` hands all its pods over to the team `<owner>`. Update the labels.
-  es: La etiqueta `team` dice de quién es un pod. El equipo `<team>` entrega todos sus pods al equipo `<owner>`. Actualiza las etiquetas.
+  en: The label `team` says who owns a pod. The team `<team>` hands all its pods over to the team `<owner>`. Update the labels; `kubectl label --help` lists the flags.
+  es: La etiqueta `team` dice de quién es un pod. El equipo `<team>` entrega todos sus pods al equipo `<owner>`. Actualiza las etiquetas; `kubectl label --help` lista los flags.
 goals:
   moved:
     en: The pods of `<team>` have `team=<owner>`, and no other label changes.

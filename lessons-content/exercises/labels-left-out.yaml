@@ -11,8 +11,8 @@ breaks: k run <app> --image=nginx:1.27 --labels=<labels>
 settle: 5s
 picture: [labels]
 text:
-  en: A backup script picks its pods with the selector `team=<team>,env=prod`. It should find the three pods in production, but finds only two. Fix that.
-  es: Un script de respaldo elige sus pods con el selector `team=<team>,env=prod`. Debería encontrar los tres pods de producción, pero solo encuentra dos. Arréglalo.
+  en: A backup script picks its pods with the selector `team=<team>,env=prod`. It should find the three pods in production, but finds only two. Fix that; `kubectl label --help` lists the flags.
+  es: Un script de respaldo elige sus pods con el selector `team=<team>,env=prod`. Debería encontrar los tres pods de producción, pero solo encuentra dos. Arréglalo; `kubectl label --help` lista los flags.
 goals:
   found:
     en: The selector finds the three production pods, and not the test pod.

@@ -10,8 +10,8 @@ setup: |
   k exec <app> -- sh -c 'printf "saved order <saved>\nfatal: order <order> has no price\n" > /tmp/inbox'
 picture: [pod/<app>]
 text:
-  en: The program in the pod `<app>` crashed once, because of a bad order, and runs again now. Find the number of that order, and write it into `answer.txt` on your laptop.
-  es: El programa del pod `<app>` se cayó una vez, por un pedido defectuoso, y ya corre de nuevo. Averigua el número de ese pedido y escríbelo en `answer.txt`, en tu laptop.
+  en: The program in the pod `<app>` crashed once, because of a bad order, and runs again now. Find the number of that order, and write it into `answer.txt` on your laptop. `kubectl logs --help` lists the flags.
+  es: El programa del pod `<app>` se cayó una vez, por un pedido defectuoso, y ya corre de nuevo. Averigua el número de ese pedido y escríbelo en `answer.txt`, en tu laptop. `kubectl logs --help` lista los flags.
 goals:
   found:
     en: "`answer.txt` holds the number of the bad order, and nothing else."

@@ -14,8 +14,8 @@ breaks: k run <caller> --image=curlimages/curl:8.11.1 --annotations=vendor=acme 
 settle: 5s
 picture: [pod/<caller>, service/<name>, deployment/<app>]
 text:
-  en: The pod `<caller>` should get the stock from the Deployment `<app>`, but logs only errors. It runs a program that your team bought and cannot change. Make its calls work.
-  es: El pod `<caller>` debería recibir las existencias del Deployment `<app>`, pero solo escribe errores. Ejecuta un programa comprado, que tu equipo no puede cambiar. Haz que sus llamadas funcionen.
+  en: The pod `<caller>` should get the stock from the Deployment `<app>`, but logs only errors. It runs a program that your team bought and cannot change. Make its calls work. A command's `--help` lists its flags.
+  es: El pod `<caller>` debería recibir las existencias del Deployment `<app>`, pero solo escribe errores. Ejecuta un programa comprado, que tu equipo no puede cambiar. Haz que sus llamadas funcionen. El `--help` de un comando lista sus flags.
 goals:
   answered:
     en: The same pod `<caller>` gets the stock, and the Service `<app>` still works.

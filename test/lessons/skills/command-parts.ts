@@ -13,10 +13,14 @@ const GROUP =
 /** A solution cannot open an editor, so it uses these where the learner may use `kubectl edit`. */
 const EDIT = /kubectl (-n \S+ )?(annotate|patch|replace|set resources|set selector) /g;
 
+/** A solution does not know a pod's name, so it needs this flag where the learner describes one pod by its name. */
+const FOR_SEVERAL_OBJECTS = '--show-events';
+
 /** @returns the commands and flags of the first solution that neither the exercise's text nor a lesson up to its own has shown */
 export function unshownParts({ head, task }: Exercise, lessons: readonly WrittenLesson[]): string[] {
   const inText = partsInText(task.texts.en.situation);
   const shown = new Set([...[...new Set(lessonsUpTo(head.lesson, lessons))].flatMap(partsInLesson), ...inText]);
+  shown.add(FOR_SEVERAL_OBJECTS);
   const needed = (task.solutions[0] ?? []).flatMap((script) =>
     partsOf(shown.has('kubectl edit') ? script.replace(EDIT, '') : script),
   );
