@@ -154,13 +154,11 @@ function labelOf({ branch, leftOut = 0, tier }: RouteRow, before: RouteRow | und
   const isAlone = groups.flatMap(({ tiers }) => tiers).length === 1;
   const isPlain = branch.tier !== undefined && (tier !== undefined || isAlone || before?.branch?.tier === branch.tier);
   const { health = 'good', word = '' } = rule;
+  const isSaid = word === route.word && route.details.filter(({ kind }) => kind === 'rule').length === 1;
   return separated([
     [span(rule.name, rule.health === 'good' ? 'bold' : undefined)],
     [span(isPlain ? '' : `→ ${rule.value}`)],
-    stateOf({
-      health,
-      word: word === route.word && route.details.filter(({ kind }) => kind === 'rule').length === 1 ? '' : word,
-    }),
+    isSaid ? [] : stateOf({ health, word }),
     [span(leftOut > 0 ? partWordsIn[language].more(leftOut) : '', 'dim')],
   ]);
 }

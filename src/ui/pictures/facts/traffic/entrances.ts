@@ -2,7 +2,7 @@
 
 import { fullTarget, shortName } from '../../../../lessons/run/moments/target.ts';
 import { objectNamed, objectsOf } from '../../../../sim/cluster/observe/objects.ts';
-import { hasFailed } from '../../../../sim/cluster/observe/requests/ways.ts';
+import { hasFailed, type Way } from '../../../../sim/cluster/observe/requests/ways.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { KubeObject, Service } from '../../../../sim/k8s/api/types.ts';
 import { joinHostPort } from '../../../../sim/lib/address.ts';
@@ -17,6 +17,7 @@ import { broken, type Detail, good, type State, type Thing, warning, working } f
 import type { Caller } from './callers.ts';
 import { refusersOf, remarksOnGateway } from './gateways.ts';
 import { nameThingOf } from './names.ts';
+import { destinationOf } from './requests.ts';
 import { isName, isService, partsOfUrl, type RouteRule, rulesOf, serviceAt } from './routes.ts';
 import { endpointsOf, podsPickedBy } from './services.ts';
 import { followsApi, type Wiring, wiringOf } from './wires.ts';
@@ -154,6 +155,10 @@ function stateOfRoute({ language, world }: Subject, route: KubeObject): State {
   return fault === undefined ? good('') : (isComing ? working : warning)(fault);
 }
 
+function wasServedBy(world: World, request: Way | undefined, service: string): boolean {
+  return request !== undefined && endpointsOf(world, service).some(({ ip }) => ip === destinationOf(request));
+}
+
 /** Among several rules, the one that a visitor's last request has matched is well. */
 function detailsOfRoute({ language, world }: Subject, route: KubeObject, callers: readonly Caller[]): Detail[] {
   const all = rulesOf(route);
@@ -161,7 +166,9 @@ function detailsOfRoute({ language, world }: Subject, route: KubeObject, callers
     visitor.health === 'good' &&
     requests.at(-1)?.route?.path === rule.path &&
     ['', partsOfUrl(visitor.request).host].includes(rule.host) &&
-    [targetOf(route), rule.service].every((stop) => way.includes(stop));
+    way.includes(targetOf(route)) &&
+    // Among the Services that share a rule, only the pod that has answered tells which one was taken.
+    (rule.share < 1 ? wasServedBy(world, requests.at(-1), rule.service) : way.includes(rule.service));
   const rules = all.map((rule): Detail => {
     // A prefix ends in `*`, as in `kubectl create ingress`.
     const address = neutraliseLine(`${rule.host}${rule.path}${rule.isExact ? '' : '*'}`);
