@@ -39,7 +39,7 @@ test('each pod has a name in DNS and a claim with its files, which outlives the 
   expect(await rows('claim', 'file')).toEqual(['data-db-0', 'data-db-1', 'data-db-2 kept a tea']);
   await run('kubectl create service clusterip dbs --clusterip=None', 'kubectl set selector service dbs app=db');
   expect(await rows('name', 'rule', ['dns', 'service/dbs'])).toEqual([
-    expect.stringMatching(/^DNS running db-0\.dbs [\d.]+ db-1\.dbs [\d.]+$/),
+    expect.stringMatching(/^DNS db-0\.dbs [\d.]+ db-1\.dbs [\d.]+$/),
   ]);
   await type('kubectl delete statefulset db');
   expect(await line(lessonOf(['statefulset/db', 'volumes']))).toMatch(

@@ -1,6 +1,6 @@
 /** What the pods of a tier use: sources on their left and chains on their right, or both below them. */
 
-import { type Link, type Thing, unrevealed } from '../../../pictures/facts/thing.ts';
+import { isTrouble, type Link, type Thing, unrevealed } from '../../../pictures/facts/thing.ts';
 import { allPodsOf } from '../../../pictures/scene/by-owner/members.ts';
 import type { Tier } from '../../../pictures/scene/cluster-scene.ts';
 import type { Point } from '../../canvas.ts';
@@ -29,8 +29,8 @@ function sideOf(thing: Thing, pen: Pen): Block {
   const form = { ...formOf(thing, pen), widest: widestDetail };
   const details = detailRows(thing, pen, widestDetail);
   const isStack = pen.form.sides === 'stacks';
-  // A file or a setting keeps its card while it does not exist, so that the picture holds still when it comes or goes.
-  const isPlace = thing.isMissing === true && (thing.shape === 'file' || thing.shape === 'setting');
+  // A file or a setting keeps its card while it is missing or invalid, so that the picture holds still when that changes.
+  const isPlace = (thing.isMissing || isTrouble(thing)) && (thing.shape === 'file' || thing.shape === 'setting');
   if (isPlace || (!isRound(thing) && details.length > 0))
     return cardOf(thing, pen, { ...form, isBrief: isStack && form.isBrief });
   // What a user asks for is too long for its pill.

@@ -70,7 +70,7 @@ const es: ObjectWords = {
   lines: (count) => `(${count} líneas)`,
   earlier: (revisions) => `revisiones anteriores: ${revisions}`,
   notUsed: 'ningún pod lo usa',
-  kept: 'se conserva',
+  kept: 'guardado',
   outdated: 'copia vieja en uso',
   old: 'copia vieja',
   current: 'al día',
