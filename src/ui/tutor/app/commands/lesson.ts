@@ -1,6 +1,7 @@
 /** The effects on a lesson that also need the workspaces, the list or the project: what opens next, and `undo`. */
 
 import { fileList } from '../../../../shell/laptop/text/name-list.ts';
+import { GONE } from '../../../../sim/cluster/observe/milestones.ts';
 import type { DifferenceView, UndoneCommand } from '../../../cluster/time/history-view.ts';
 import { clip } from '../../../words/line.ts';
 import { offerAgainFrom } from '../../modes/lesson/commands.ts';
@@ -89,9 +90,14 @@ function describeUndone({ line, changes, kept }: UndoneCommand, text: Text): str
   return `${undone}${change === '' || change.length > longestQuote ? '' : ` (${change})`}`;
 }
 
-/** @returns for example `deployment default/web spec.replicas 0 → 3` */
+/** @returns for example `deployment default/web replicas 0 → 3`, or `namespace bakery −door` for a label that is gone */
 function describeChange({ subject, change, fields }: DifferenceView): string {
   const [field] = fields;
   const sign = { added: '+', removed: '−', changed: '' }[change];
-  return field ? `${subject} ${field.path} ${field.before} → ${field.after}` : `${sign}${subject}`;
+  if (!field || sign) return `${sign}${subject}`;
+  const { after, before, path } = field;
+  // The last name in the path is the one that the learner has typed.
+  const name = path.split(/[./]/).findLast((part) => !/^\d+$/.test(part));
+  if (before === GONE || after === GONE) return `${subject} ${after === GONE ? '−' : '+'}${name}`;
+  return [subject, name, `${before} → ${after}`].filter(Boolean).join(' ');
 }

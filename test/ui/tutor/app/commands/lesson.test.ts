@@ -47,7 +47,15 @@ const project = { keep: () => {}, undoFiles: ready };
 test.each<[Parts, string]>([
   [undoing('x'), ''],
   [undoing('x', removed('pod a'), removed('pod b')), ' (−pod a)'],
-  [undoing('x', { subject: 'web', fields: [{ path: 'replicas', before: '0', after: '3' }] }), ' (web replicas 0 → 3)'],
+  [
+    undoing('x', { subject: 'web', fields: [{ path: 'spec.replicas', before: '0', after: '3' }] }),
+    ' (web replicas 0 → 3)',
+  ],
+  [
+    undoing('x', { subject: 'a', fields: [{ path: 'metadata.labels.door', before: 'open', after: '∅' }] }),
+    ' (a −door)',
+  ],
+  [undoing('x', { ...removed('pod a'), fields: [{ path: '', before: 'Running', after: '∅' }] }), ' (−pod a)'],
   [undoing('x', removed('a'.repeat(59))), ` (−${'a'.repeat(59)})`],
   [undoing('x', removed('a'.repeat(60))), ''],
   [undoing('x', removed('laptop a', 'file')), ' (−laptop a)'],
