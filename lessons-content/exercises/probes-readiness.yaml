@@ -45,7 +45,7 @@ goals:
             run: |
               hang; kubectl wait pod $POD --for=condition=Ready=false --timeout=300s || found \
                 'In a copy of your cluster, the program stopped answering, and five minutes later its pod was still Ready.' \
-                'En una copia de tu clúster, el programa dejó de responder, y a los cinco minutos su pod seguía Ready.'
+                'En una copia de tu clúster, el programa dejó de responder, y a los cinco minutos su pod seguía listo.'
       stableFor: 1s
 hints:
   - en: The container needs a `readinessProbe`, lined up with `image`.

@@ -12,15 +12,19 @@ const lessonFiles = readdirSync(`${root}lessons-content`, { recursive: true, enc
   (name) => `${root}lessons-content/${name}`,
 );
 const dictionaries = sourcePaths.filter((path) => DICTIONARY.test(path)).map((path) => `${root}src/${path}`);
+const spanishDocs = readdirSync(`${root}docs`)
+  .filter((name) => name.endsWith('.es.md'))
+  .map((name) => `${root}docs/${name}`)
+  .concat(`${root}README.es.md`);
 const english = [
   ...lessonFiles.filter((name) => name.endsWith('/en.md')),
   ...dictionaries.filter((name) => !name.endsWith('-es.ts')),
   `${root}docs/AUTHORING.md`,
 ];
 const spanish = [
-  ...lessonFiles.filter((name) => /\/(es\.md|lesson\.yaml|exercises\/.*\.yaml)$/.test(name)),
+  ...lessonFiles.filter((name) => /\/(es\.md|lesson\.yaml|(exercises|exam|causes)\/.*\.yaml)$/.test(name)),
   ...dictionaries.filter((name) => !name.endsWith('-en.ts')),
-  `${root}docs/AUTHORING.es.md`,
+  ...spanishDocs,
 ];
 
 /** Matches whole words; `\b` would treat ñ and accented letters as word boundaries. */
@@ -89,4 +93,26 @@ test("Spanish texts ask for the tutor's words by the Spanish names that the scre
   // For authors, `slowly` is also a field.
   const forLearners = spanish.filter((name) => !name.endsWith('AUTHORING.es.md'));
   expect(matchesIn(forLearners, asked)).toEqual([]);
+});
+
+test('Spanish texts say "la etiqueta", "la sonda" and "el límite", and "el tag" of an image', () => {
+  // The Spanish word in front tells these from English texts and from code in the same file.
+  const label = '(?:el|los|un|del|al|ese|este|sus?|cada|otros?|por|con|de|sin) \\**(?:labels?|limits?(?!\\.\\w))';
+  const probe = "(?:las?|una|esa|esta|sus?|cada|otras?|de|sin) \\**(?:[\\w{}$]+ )?probes?(?![:'])";
+  const unwanted = word(`${label}|${probe}|etiquetas? de (?:la |una |su )?imagen`);
+  expect('el label, una liveness probe, su limit y la etiqueta de la imagen'.match(unwanted)).toHaveLength(4);
+  expect('the label, a liveness probe, con `label`, la sonda de liveness, sin limits.cpu'.match(unwanted)).toBeNull();
+  expect(matchesIn(spanish, unwanted)).toEqual([]);
+});
+
+test('Spanish texts say "listo", and keep `Ready` for the column and the condition', () => {
+  const verbs = 'est[aáeéu]\\p{L}*|qued\\p{L}+|sig[au]\\p{L}*|segu\\p{L}+';
+  const unwanted = word(`(?:${verbs}|sin|como|como no|pasa a|pierde|quitar|declaran?) \\**Ready(?!=)`);
+  expect('no está Ready, sigue Ready, sin Ready'.match(unwanted)).toHaveLength(3);
+  expect('is not Ready, no Ready pod, la condición `Ready`'.match(unwanted)).toBeNull();
+  expect(matchesIn(spanish, unwanted)).toEqual([]);
+});
+
+test('Spanish texts call the picture "el dibujo", and the row of visits "la tira"', () => {
+  expect(matchesIn(spanish, word('escenas?|franjas?'))).toEqual([]);
 });

@@ -65,7 +65,7 @@ goals:
         'A un pod de web le falta pod-template-hash, que el selector también pide. undo lo repone.'
       found \
         'The orphan is gone, and never got its label back. undo brings it back.' \
-        'El huérfano ya no existe, y no recuperó su label. undo lo recupera.'
+        'El huérfano ya no existe, y no recuperó su etiqueta. undo lo recupera.'
     stableFor: 2s
   collected:
     objects: { kind: deployments, count: 0 }

@@ -118,7 +118,9 @@ test('a flag below “Good to know” has not been shown', () => {
   const lesson = lessons.find(({ id }) => id === lastRun.head.lesson)!;
   const steps = { logs: '`kubectl logs web`', debrief: 'Done.\n\n**Good to know.** `kubectl logs web --previous`' };
   const texts = { ...lesson.texts, en: { ...lesson.texts.en, steps } };
-  expect(unshownParts(lastRun, [{ ...lesson, texts }])).toEqual(['--previous']);
+  const { task } = lastRun;
+  const withoutHelp = { ...task, texts: { ...task.texts, en: { ...task.texts.en, situation: 'Find the order.' } } };
+  expect(unshownParts({ ...lastRun, task: withoutHelp }, [{ ...lesson, texts }])).toEqual(['--previous']);
 });
 
 test('the hardening drills are numbered from 1 to 12', () => {

@@ -92,6 +92,7 @@ function factSentence({ kind, facts }: Hop, words: SlowlyWords, level: Detail): 
     detail.replace(/\s+/g, ' ').replace(/\. (no new claims|preemption:).*|\.$/, ''),
     longestQuote,
   ).trimEnd();
+  const count = unique(facts.map(shortName)).length;
   switch (kind) {
     case 'asked':
       return words.asked(VERBS.find((verb) => verb === detail) ?? 'change', what);
@@ -117,7 +118,7 @@ function factSentence({ kind, facts }: Hop, words: SlowlyWords, level: Detail): 
     case 'ran':
       return words.ran(who, detail);
     case 'bound':
-      if (first.kind === 'created') return words.placed(what, unique(facts.map(shortName)).length);
+      if (first.kind === 'created') return words.placed(what, count);
       if (first.isProgram) return words.binds(who, what, level === 'kinds' ? words.aNode : details);
       return words.bound(
         level === 'names' ? choicesOf(facts, words) : words.choice(level === 'counts' ? details : words.aNode, what),
@@ -127,13 +128,14 @@ function factSentence({ kind, facts }: Hop, words: SlowlyWords, level: Detail): 
     case 'unready':
       return first.subject.kind === 'Node' && isManager
         ? words.nodeLost(listOf(unique(facts.map(shortName)), words))
-        : words.unready(who, what, actors);
+        : words.unready(who, what, actors, count);
     case 'deleted':
     case 'removed':
     case 'started':
     case 'stopping':
-    case 'ready':
       return words[kind](who, what, actors);
+    case 'ready':
+      return words.ready(who, what, actors, count);
     case 'ended':
       return words.ended(what, detail);
     case 'joined':

@@ -56,9 +56,9 @@ const english = {
   started: (who: string, what: string, actors: number) => `${who} ${plural(actors, 'starts', 'start')} ${what}.`,
   stopping: (who: string, what: string, actors: number) => `${who} ${plural(actors, 'stops', 'stop')} ${what}.`,
   ended: (what: string, how: string) => `A container of ${what} ends: ${how}.`,
-  ready: (who: string, what: string, actors: number) =>
+  ready: (who: string, what: string, actors: number, _count: number) =>
     `${who} ${plural(actors, 'reports', 'report')} ${what} as Ready.`,
-  unready: (who: string, what: string, actors: number) =>
+  unready: (who: string, what: string, actors: number, _count: number) =>
     `${who} ${plural(actors, 'marks', 'mark')} ${what} as not Ready.`,
   nodeLost: (nodes: string) => `The controller manager has heard nothing from ${nodes}: NotReady.`,
   joined: (what: string, services: string) => `The EndpointSlice controller adds ${what} to Service ${services}.`,
@@ -169,8 +169,10 @@ const spanish: SlowlyWords = {
   started: (who, what, actors) => `${who} ${plural(actors, 'arranca', 'arrancan')} ${what}.`,
   stopping: (who, what, actors) => `${who} ${plural(actors, 'detiene', 'detienen')} ${what}.`,
   ended: (what, how) => `Termina un contenedor en ${what}: ${how}.`,
-  ready: (who, what, actors) => `${who} ${plural(actors, 'marca', 'marcan')} ${what} como Ready.`,
-  unready: (who, what, actors) => `${who} ${plural(actors, 'deja', 'dejan')} de marcar ${what} como Ready.`,
+  ready: (who, what, actors, count) =>
+    `${who} ${plural(actors, 'marca', 'marcan')} ${what} como ${plural(count, 'listo')}.`,
+  unready: (who, what, actors, count) =>
+    `${who} ${plural(actors, 'marca', 'marcan')} ${what} como no ${plural(count, 'listo')}.`,
   nodeLost: (nodes) => `El controller manager no sabe nada de ${nodes}: NotReady.`,
   joined: (what, services) => `El controlador de EndpointSlice añade ${what} al Service ${services}.`,
   left: (what, services) => `El controlador de EndpointSlice saca ${what} del Service ${services}.`,
@@ -200,8 +202,8 @@ const spanish: SlowlyWords = {
     started: 'Arrancan los contenedores.',
     stopping: 'Se detienen los contenedores.',
     ended: 'Termina un contenedor.',
-    ready: 'El estado pasa a Ready.',
-    unready: 'El estado deja de ser Ready.',
+    ready: 'El estado pasa a «listo».',
+    unready: 'El estado pasa a «no listo».',
     joined: 'Un controlador añade los pods a los endpoints del Service.',
     left: 'Un controlador saca los pods de los endpoints del Service.',
     rules: 'kube-proxy reescribe sus reglas.',

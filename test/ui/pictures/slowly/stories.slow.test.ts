@@ -151,7 +151,7 @@ test('in the scene, each hop lights the place that acts, with a sentence that fi
       "controllers: 4/9 El controlador de ReplicaSet crea 6 pods.",
       "scheduler: 5/9 El scheduler elige node-1, node-2 y node-3 para 6 pods.",
       "kubelet: 6/9 Los kubelets arrancan 6 pods.",
-      "kubelet: 7/9 Los kubelets marcan 6 pods como Ready.",
+      "kubelet: 7/9 Los kubelets marcan 6 pods como listos.",
       "controllers: 8/9 El controlador de EndpointSlice añade 6 pods al Service web.",
       "kube-proxy: 9/9 kube-proxy reescribe en los nodos las reglas para el Service.",
     ]
