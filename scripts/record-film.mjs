@@ -57,8 +57,7 @@ async function playLesson({ caption, show, watch, sees, type, enter }, captions,
   await sees('Enter ▸ kubectl set image');
   await type('kubectl set image deployment/menu menu=cafe/menu:2.0', { isShown: true });
   await enter();
-  await watch({ until: '#1 · 0/0' });
-  await runOffered('sleep 12');
+  await watchOffered();
   await enter();
 
   caption(captions.predict);
@@ -74,12 +73,11 @@ async function playLesson({ caption, show, watch, sees, type, enter }, captions,
   await enter();
   show(1.5);
   await enter();
-  await watch({ seconds: 8 });
-  await runOffered('sleep 15');
+  await watchOffered();
+  await runOffered('kubectl get deployment menu');
 
   caption(captions.result);
   await sees('UP-TO-DATE');
-  await sees('CrashLoopBackOff');
   show(5, { isStill: true });
 }
 

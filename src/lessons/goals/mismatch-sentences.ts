@@ -68,7 +68,8 @@ function fixedTarget(what: Named, { path, holders }: Place): Sentences | undefin
 function unreadSource({ owner, start }: Field, { place, seen, wanted }: Mismatch): Sentences | undefined {
   const [, kind] = /\b(secret|configMap)(?:Key)?Ref\.name$/.exec(place.path.join('.')) ?? [];
   if (kind === undefined || seen !== undefined) return undefined;
-  if (new RegExp(`"${kind}(Key)?Ref"`).test(JSON.stringify(place.holders[start]))) return undefined;
+  const holder = JSON.stringify(place.holders[start] ?? {});
+  if (holder.includes(`"${kind}Ref"`) || holder.includes(`"${kind}KeyRef"`)) return undefined;
   const from = (name: string) => (words: Words) => words.readsNothing(owner, named(kind.toLowerCase(), name));
   return [from(''), from(isScalar(wanted) ? String(wanted) : '')];
 }

@@ -1,6 +1,6 @@
 /** The few words in which a repair is told. */
 import { type Bilingual, counted } from '../../../sim/lib/language.ts';
-import { withArticle } from '../../texts/spanish-gender.ts';
+import { withArticle } from '../../texts/kind-gender.ts';
 import type { Part, PartKind } from './parts.ts';
 
 /** A part by itself, and the plural that stands for it in a list that is too long. */

@@ -12,6 +12,8 @@ import { wallMs } from '../world.ts';
 import { processesRunning } from './processes.ts';
 import { settingAt, settingsOf } from './settings.ts';
 
+export type { LoadSample } from '../../k8s/controllers/workloads/autoscaler-limits.ts';
+
 /** @returns those of each metrics-server that runs */
 export function measurementsOf(state: KernelState): Points[] {
   return processesRunning(state, 'metrics-server').flatMap(({ exitCode, memory }) =>

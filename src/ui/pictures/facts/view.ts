@@ -8,6 +8,7 @@ import { etcdOf } from './machines/components.ts';
 import { machinesOf } from './machines/context.ts';
 import { kubectlOf } from './machines/kubectl.ts';
 import { accessOf, bindingNamed, endsOfBinding } from './objects/access.ts';
+import { namespaceOfOverlay } from './objects/kustomization.ts';
 import { chainOf, usesOf } from './objects/references.ts';
 import { unlistedPodsOf } from './pods/pod-of.ts';
 import type { PodSubject } from './pods/readers.ts';
@@ -29,6 +30,7 @@ export const trueFacts = {
   backendsOf,
   calleesOf,
   callersOf,
+  namespaceOfOverlay,
   targetsOfUrl,
   trafficOf,
   unlistedPodsOf,

@@ -11,6 +11,9 @@ const BETWEEN_COMPONENTS: readonly Hop['kind'][] = [
   'removed',
 ];
 
+/** The last hop shows the outcome, so a visitor must have had the time to send a request. */
+const aftermathUs = 3_000_000;
+
 /** A hop that is left out only moves the moment of the hop before it. New pods get their nodes in the hop that creates them. */
 export function outlineOf(hops: readonly Hop[]): Hop[] {
   const outline: Hop[] = [];
@@ -20,7 +23,7 @@ export function outlineOf(hops: readonly Hop[]): Hop[] {
     else if (last && bindsAllOf(hop, last)) outline.splice(-1, 1, { ...hop, facts: [...last.facts, ...hop.facts] });
     else outline.push(hop);
   }
-  return outline;
+  return outline.map((hop) => (hop === outline.at(-1) ? { ...hop, atUs: hop.atUs + aftermathUs } : hop));
 }
 
 function bindsAllOf(hop: Hop, before: Hop): boolean {

@@ -30,7 +30,8 @@ export function sceneAtHop(subject: Omit<Subject, 'entries'>, story: Story, inde
   // Of several actors, one that is drawn comes before one for which its machine stands.
   const at = places.find((key) => actors.includes(key)) ?? places[0];
   const text = captionAt(story, index, subject.language);
-  return { ...scene, notes: [{ moment: 'beat', health: 'unrevealed', at, text }] };
+  const attention = story.isOutline ? { ...scene.attention, read: places } : scene.attention;
+  return { ...scene, attention, notes: [{ moment: 'beat', health: 'unrevealed', at, text }] };
 }
 
 /** A hop shows the moment of its last fact, at which the scheduler may already have placed pods. @returns the keys of those of which a later hop tells */

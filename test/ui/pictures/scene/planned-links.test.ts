@@ -15,18 +15,18 @@ function planWith(built: readonly string[], further: object = {}) {
   const entrance = [thing('route', 'Ingress', 'a', [], state('Ingress'))];
   const plan = group([parts], { visitors: [visitor([])], entrance, ...further });
   const things = [...plan.visitors, ...plan.entrance, ...parts.services, ...parts.owners, ...parts.sources];
-  const kindOf = (key: string) => things.find((each) => each.key === key)?.kind || 'visitor';
+  const kindOf = (key: string) => things.find((each) => each.key === key)?.kind;
   return plannedLinksOf(plan).map(({ from, to }) => `${kindOf(from)} → ${kindOf(to)}`);
 }
 
 test('a plan joins its places, until both ends of a link exist', () => {
   expect(planWith([])).toEqual([
-    'visitor → Ingress',
+    'Pod → Ingress',
     'Ingress → Service',
     'Service → Deployment',
     'ConfigMap → Deployment',
   ]);
-  expect(planWith(['Service', 'Deployment', 'ConfigMap'])).toEqual(['visitor → Ingress', 'Ingress → Service']);
+  expect(planWith(['Service', 'Deployment', 'ConfigMap'])).toEqual(['Pod → Ingress', 'Ingress → Service']);
   expect(planWith(PARTS)).toEqual([]);
 });
 

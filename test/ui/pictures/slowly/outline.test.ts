@@ -43,8 +43,8 @@ test('the outline of scaling up has four hops, and names no component', () => {
   ]);
 });
 
-test('a hop of an outline shows the moment at which the hops that it leaves out are over', () => {
-  expect(outlineOf(scaling).map(({ atUs }) => atUs / 1e6)).toEqual([0.2, 0.4, 1.5, 2]);
+test('a hop of an outline shows the moment at which the hops that it leaves out are over, and the last one the outcome', () => {
+  expect(outlineOf(scaling).map(({ atUs }) => atUs / 1e6)).toEqual([0.2, 0.4, 1.5, 5]);
 });
 
 test('pods that existed before are not said to be created when they get a node', () => {

@@ -1,5 +1,5 @@
 /** The bars of an autoscaler's chart: its load and its pods in the last minutes. */
-import type { LoadSample } from '../../../../sim/k8s/controllers/workloads/autoscaler-limits.ts';
+import type { LoadSample } from '../../../../sim/cluster/observe/autoscaling.ts';
 
 /** Long enough for a rush, and for the five minutes that an autoscaler waits after it. */
 export const chartMinutes = 8;

@@ -1,11 +1,11 @@
 /** Kustomizations are on the laptop, so they are a group of their own: a base, its overlays, and the namespace to which each overlay leads. */
 
 import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
-import { isBaseOf, isKustomization, namespaceOfOverlay } from '../../facts/objects/kustomization.ts';
+import { isBaseOf, isKustomization } from '../../facts/objects/kustomization.ts';
 import { objectThingOf } from '../../facts/objects/object-of.ts';
 import { withRunningPods } from '../../facts/objects/running-pods.ts';
 import { noPods, type Thing } from '../../facts/thing.ts';
-import type { Subject } from '../../subject/subject.ts';
+import type { View } from '../../facts/view.ts';
 import type { Group } from '../cluster-scene.ts';
 import { isBox } from './plan.ts';
 
@@ -17,8 +17,8 @@ export interface Folders {
 }
 
 /** @param named  the targets that the entries name. A namespace among them is a frame, as without an overlay */
-export function foldersOf(subject: Subject, named: readonly string[]): Folders {
-  const { focus, world } = subject;
+export function foldersOf(subject: View, named: readonly string[]): Folders {
+  const { facts, world } = subject;
   const folders = named.filter(isKustomization);
   const isRoot = (folder: string) =>
     folders.some((other) => isBaseOf(world, folder, other)) && !folders.some((other) => isBaseOf(world, other, folder));
@@ -32,8 +32,7 @@ export function foldersOf(subject: Subject, named: readonly string[]): Folders {
   const ends = new Set<string>();
   const chains = lines.map((line) => {
     const things = line.map((folder) => objectThingOf(subject, folder));
-    // That an overlay names another namespace may be the cause.
-    const end = focus?.isSecret ? undefined : namespaceOfOverlay(world, line.at(-1) ?? '');
+    const end = facts.namespaceOfOverlay(world, line.at(-1) ?? '');
     if (end === undefined || named.includes(end) || ends.has(end)) return things;
     ends.add(end);
     return [...things.map(withoutNamespace), withRunningPods(subject, objectThingOf(subject, end))];

@@ -64,6 +64,8 @@ export function viewOf(subject: Subject): View {
       return end < 0 ? chain : chain.slice(0, end);
     },
     machinesOf: knownMachinesOf,
+    // That an overlay names another namespace may be the cause.
+    namespaceOfOverlay: () => undefined,
     // A backend that is missing or unexpected would give the cause away.
     partsOfEntrance: (world, entrance) =>
       namedOf(view).some(isService) ? [] : calleesOf(world, entrance).filter((each) => exists(world, each)),

@@ -1,4 +1,4 @@
-import { isFeminineKind } from '../../../../lessons/texts/spanish-gender.ts';
+import { isFeminineKind } from '../../../../lessons/texts/kind-gender.ts';
 import type { correctionsEnglish } from './correction-words-en.ts';
 
 const the = (kind: string) => `${isFeminineKind(kind) ? 'La' : 'El'} ${kind}`;
