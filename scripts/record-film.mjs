@@ -17,6 +17,11 @@ const PAUSE_MS = 80;
 const PATIENCE_MS = 60_000;
 /** While the cluster works, the film takes a screen this often, and plays them twice as fast. */
 const WATCH_EVERY_MS = 800;
+/** What the tutor offers for Enter before a wait, and during it. */
+const OFFERS = {
+  en: { watch: 'watch what happens', skip: 'skip the wait' },
+  es: { watch: 'ver qué pasa', skip: 'saltar la espera' },
+};
 const CAPTIONS = {
   en: {
     meet: "Three pods serve a café's menu to a visitor.",
@@ -26,7 +31,7 @@ const CAPTIONS = {
     result: 'A broken rollout gets stuck, and the old pods go on serving.',
   },
   es: {
-    meet: 'Tres pods sirven la carta de un café a un visitante.',
+    meet: 'Tres pods sirven el menú de un café a un visitante.',
     update: 'Despliegas la versión 2.0, y el dibujo sigue al clúster.',
     predict: 'La siguiente versión está rota. Haces una predicción.',
     crash: 'La despliegas.',
@@ -35,13 +40,21 @@ const CAPTIONS = {
 };
 
 /** @param optionOf  gives the text of an option of the lesson's questions */
-async function playLesson({ caption, show, watch, sees, type, enter }, captions, optionOf) {
+async function playLesson({ caption, show, watch, sees, type, enter }, language, optionOf) {
+  const [captions, offers] = [CAPTIONS[language], OFFERS[language]];
   const answer = async (option) => type((await sees(optionOf(option))).trim()[0]);
   const runOffered = async (command) => {
     await sees(`Enter ▸ ${command}`);
     await enter();
     await enter();
     await sees(`✓ ${command}`);
+  };
+
+  const watchOffered = async () => {
+    await sees(`Enter ▸ ${offers.watch}`);
+    await enter();
+    await sees(`Enter ▸ ${offers.skip}`);
+    await watch({ whileShown: `Enter ▸ ${offers.skip}` });
   };
 
   caption(captions.meet);
@@ -93,7 +106,7 @@ async function record(language) {
   const optionOf = (id) => texts.split(`- **${id}**: `)[1].split('\n')[0];
   const frames = [];
   try {
-    await playLesson(userOf(program, frames), CAPTIONS[language], optionOf);
+    await playLesson(userOf(program, frames), language, optionOf);
     return frames;
   } finally {
     program.kill('SIGKILL');
@@ -134,14 +147,13 @@ function userOf(program, frames) {
       caption = text;
     },
     enter: () => press('\r'),
-    /** Shows the running cluster for some `seconds` of real time, or `until` the screen has a text. */
-    async watch({ seconds = PATIENCE_MS / 1_000, until: text }) {
+    /** Shows the running cluster for some `seconds` of real time, or as long as the screen has the text `whileShown`. */
+    async watch({ seconds = PATIENCE_MS / 1_000, whileShown }) {
       for (const end = Date.now() + seconds * 1_000; Date.now() < end; await setTimeout(WATCH_EVERY_MS)) {
         await until(() => true, 'a whole frame');
         show(WATCH_EVERY_MS / 2_000);
-        if (text && rowWith(text)) return;
+        if (whileShown && !rowWith(whileShown)) return;
       }
-      if (text) await until(() => rowWith(text), `“${text}”`);
     },
     /** Waits for a text. @returns its row */
     async sees(text) {

@@ -146,7 +146,7 @@ test('goals that hold from the start are kept until the open one is met', async 
   goTo(run, 'fix');
   await live(run, 2);
   expect(view().goals.map(({ state }) => state)).toEqual(['kept', 'open', 'kept']);
-  expect(view('es').goals[1]?.detail).toMatch(/^\d de 3 pods (es|son) de la versión nueva\./);
+  expect(view('es').goals[1]?.detail).toMatch(/^Solo \d de los 3 pods de web están? actualizados?\./);
   await type(run, run.lesson.solutions[0]![0]!);
   await live(run, 60);
   expect(view().goals.map(({ state }) => state)).toEqual(['met', 'met', 'met']);
