@@ -35,7 +35,7 @@ test('in the sandbox, the controls run their commands, and undo takes them back'
   screen.type('kubectl get');
   screen.click('[add a pod]');
   screen.click('[add a pod]');
-  await screen.sees(/Deployment web.* \d\/4/);
+  await screen.sees(/Deployment web.* wants 4/);
   await screen.settled();
   expect(screen.screen()).toContain('$ kubectl scale deployment web --replicas=4');
   expect(screen.tutor.shell?.terminal.editor.line).toBe('kubectl get');
