@@ -8,7 +8,7 @@ concepts: [readiness probe, liveness probe]
 skills: [probes]
 certs: [CKA/self-healing, CKAD/probes]
 teaches:
-  commands: [kubectl rollout restart, kubectl get pods]
+  commands: [kubectl get pods]
   terms: [probe]
 needs:
   commands: [kubectl get, kubectl exec, kubectl rollout, kubectl apply, kubectl -l, nano]
@@ -36,13 +36,13 @@ picture: [pod/visitor, service/menu, probes]
 controls:
   - { at: pod/menu-1, en: Make menu-1 unready, es: Retirar menu-1, run: "kubectl exec menu-1 -- rm /tmp/ready" }
   - { at: pod/menu-1, en: Restore, es: Reponer, run: "kubectl exec menu-1 -- touch /tmp/ready" }
-  - { at: pod/menu-2, en: Hang, es: Colgar, run: "kubectl exec menu-2 -- pkill -STOP menu" }
+  - { at: pod/menu-2, en: Freeze, es: Congelar, run: "kubectl exec menu-2 -- pkill -STOP menu" }
 steps:
   - { id: see }
   - { id: guess, controls: [], ask: { options: [restarted, replaced, spared], answer: spared, observeAt: unready } }
   - { id: unready }
   - { id: again, waitFor: { like: { target: pod/menu-1, ready: true } } }
-  - { id: hang, waitFor: { like: { target: pod/menu-2, ready: true, has: { status: { containerStatuses: [{ restartCount: { $atLeast: 1 } }] } } }, stableFor: 5s } }
+  - { id: hang, picture: [pod/visitor, service/menu, containers, probes], waitFor: { like: { target: pod/menu-2, ready: true, has: { status: { containerStatuses: [{ restartCount: { $atLeast: 1 } }] } } }, stableFor: 5s } }
   - id: without
     picture: [pod/customer, service/web, probes]
     waitFor:
@@ -81,12 +81,12 @@ steps:
       - kubectl apply -f web.yaml
     decoys: [["printf '        readinessProbe: { httpGet: { path: /healthz, port: 5000 } }\\n' >> web.yaml", "kubectl apply -f web.yaml"]]
   - { id: predict, ask: { options: [late, loop, waits], answer: loop, observeAt: live } }
-  - { id: live }
+  - { id: live, picture: [deployment/web, containers, probes] }
   - id: fix
     goals: [patient]
     waitFor: { like: { target: deployment/web, ready: true }, stableFor: 12s }
     marks: { at: deployment/web, en: the probe gives it no time to start, es: la sonda no le deja arrancar }
-  - { id: debrief }
+  - { id: debrief, picture: [pod/customer, service/web, probes] }
 goals:
   probed:
     podsReady: { selector: app=web, count: 1, owned: true, runs: cafe/web, probe: /healthz }

@@ -570,7 +570,7 @@ inBrowser('the embed of first-probes makes a pod unready and ready, and hangs on
   await sees('not Ready');
   await presses('Restore');
   await sees(allPass);
-  await presses('Hang');
+  await presses('Freeze');
   await sees(/liveness[^a-z]*fails/);
   await sees('1 restart');
   await sees(allPass);
