@@ -62,7 +62,10 @@ goals:
     stableFor: 0s
   free:
     # `manifest` would see the default of `replicas`.
-    succeeds: "test -s /root/web.yaml && ! grep -qE '^[^#]*replicas' /root/web.yaml"
+    succeeds: |-
+      test -s /root/web.yaml || found 'web.yaml is missing or empty.' 'web.yaml no existe o está vacío.'
+      ! grep -qE '^[^#]*replicas' /root/web.yaml ||
+      found 'web.yaml sets replicas, so each apply overrules the HPA.' 'web.yaml fija replicas, y cada apply pisa el número del HPA.'
     stableFor: 0s
   follows:
     object: { target: hpa/web, path: "status.conditions[type=ScalingActive].status", equals: "True" }

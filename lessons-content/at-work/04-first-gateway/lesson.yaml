@@ -67,6 +67,8 @@ goals:
     stableFor: 4s
 hints:
   - { say: delete, goals: [switched] }
+  - { say: early, goals: [accepted], when: { run: "delete ingress" }, unasked: true }
+  - { say: misplaced, goals: [accepted], when: { run: "label httproute" }, unasked: true }
   - { say: order, goals: [accepted] }
   - { say: label, goals: [accepted] }
   - { say: last, goals: [moved] }

@@ -61,7 +61,7 @@ steps:
     goals: [fresh]
     marks: { at: deployment/web, en: pods keep the old ConfigMap value, es: los pods guardan el valor viejo }
   - { id: copies }
-  - { id: renew }
+  - { id: renew, waitFor: { share: { from: pod/client, to: "http://web/", says: flan, percent: 100 }, and: [{ like: { target: deployment/web, ready: true } }] } }
   - { id: debrief }
 goals:
   created: { object: { target: configmap/today, path: data.SPECIAL, equals: cheesecake }, stableFor: 0s }
