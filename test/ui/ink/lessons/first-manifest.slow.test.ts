@@ -48,4 +48,7 @@ test('a new image is no alarm, the pattern is whole beside a refused file, and a
   expect(played.screen()).toContain('│ contents: ?');
   await run('grep : menu.yaml | xargs');
   expect(played.screen()).toContain('│ image: htpd:2.4');
+  await run('kubectl apply -f menu.yaml', 'sed -i s/htpd/httpd/ menu.yaml');
+  expect(played.screen()).toContain('image: httpd:2.4');
+  expect(played.screen()).toContain('differs from the cluster');
 });

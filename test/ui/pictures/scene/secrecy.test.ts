@@ -15,8 +15,10 @@ import { lessonOf, openCluster } from './path-cluster.ts';
 
 const nameOf = (key: string) => key.replace('/default/', '/').replace(/^pod\/web-.*/, 'pod/web');
 
-async function open(picture: string[], ...setUp: string[]) {
-  const { gateway, shell, world } = enter(await boot('single', 1));
+const open = (picture: string[], ...setUp: string[]) => openOn('single', picture, ...setUp);
+
+async function openOn(cluster: string, picture: string[], ...setUp: string[]) {
+  const { gateway, shell, world } = enter(await boot(cluster, 1));
   const history = new History(world, { earliestUs: world.now, onBranchChange() {}, playedWorld: () => undefined });
   const footprints = new Footprints(gateway, history);
   const type = async (line: string, isSecret = true) => {
@@ -129,6 +131,58 @@ test('an Ingress stands before the Service that the entries name, wherever it le
   await type('kubectl describe ingress web; kubectl describe service web; kubectl get pods -o yaml');
   expect(byNodeOf(subject()).links.filter((link) => link.from === from)).toEqual([]);
   expect(keys()).toEqual(before);
+});
+
+test('a rule that names a wrong port says so once both of its ends have been read', async () => {
+  const { links, subject, type, values } = await open(
+    ['laptop', 'ingress/web', 'service/web'],
+    web,
+    expose,
+    "kubectl create ingress web --rule='cafe.example/*=web:81'",
+  );
+  await type('kubectl describe ingress web');
+  expect(JSON.stringify(byOwnerOf(subject()))).not.toContain('no port');
+  await type('kubectl get service web');
+  expect(links()).toContain('ingress/web broken service/web');
+  expect(values()).toContain('ingress/web cafe.example/*=web no port 81');
+});
+
+test("a workload's template shows which claim its pod mounts, and ends the wire to another", async () => {
+  const claim = (name: string) =>
+    `echo '{"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"${name}"},"spec":{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}' | kubectl apply -f -`;
+  const { links, subject, type, values } = await openOn(
+    '{ workers: 1, addons: { localPath: true } }',
+    ['deployment/web', 'pvc/orders'],
+    claim('orders'),
+    claim('photos'),
+    `${web}; kubectl patch deployment web -p '{"spec":{"template":{"spec":{"volumes":[{"name":"disk","persistentVolumeClaim":{"claimName":"photos"}}],"containers":[{"name":"nginx","volumeMounts":[{"name":"disk","mountPath":"/data"}]}]}}}}'; sleep 30`,
+  );
+  await type('kubectl get deployment,pvc');
+  expect(values()).toContain('pod/web ?');
+  expect(links().filter((link) => link.startsWith('pod/web unknown'))).toHaveLength(1);
+  await type('kubectl describe deployment web | grep ClaimName');
+  expect(values()).toContain('pod/web /data=photos');
+  expect(links().filter((link) => link.startsWith('pod/web'))).toEqual([]);
+});
+
+test('a blocked request ends at the wall once its policy has been read', async () => {
+  const { links, subject, type } = await openOn(
+    '{ workers: 1, addons: { calico: true } }',
+    ['pod/till', 'service/web', 'pod/guest', 'networkpolicy/web', 'service/web'],
+    web,
+    expose,
+    'for name in till guest; do kubectl run $name --image=curlimages/curl -- sleep infinity; done',
+    `echo '{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","metadata":{"name":"web"},"spec":{"podSelector":{"matchLabels":{"app":"web"}},"ingress":[{"from":[{"podSelector":{"matchLabels":{"app":"till"}}}]}]}}' | kubectl apply -f -`,
+  );
+  const wires = () => links().filter((link) => link.startsWith('service/'));
+  await type('kubectl exec till -- curl -s -m 2 web; kubectl get networkpolicy');
+  expect(wires()).toEqual(['service/web unknown pod/web']);
+  await type('kubectl describe networkpolicy web');
+  expect(wires()).toEqual(['service/web broken networkpolicy/web']);
+  expect(byOwnerOf(subject()).links.flatMap(({ senders = [] }) => senders.map(nameOf))).toEqual([
+    'pod/till',
+    'pod/guest',
+  ]);
 });
 
 test("a visitor's requests do not bring the backend that is missing into the scene", async () => {

@@ -36,7 +36,7 @@ export function stoppedAtWalls(scene: ByOwnerScene): ByOwnerScene {
   const tiers = groups.flatMap((group) => group.tiers);
   const guarded = tiers.flatMap(({ owners, pods, wall }) => {
     // A policy that is missing or not enforced stops nothing.
-    if (wall?.health !== 'good') return [];
+    if (wall?.health !== 'good' && wall?.health !== 'unrevealed') return [];
     const ofOwners = owners.map((owner) => [owner, ...allPodsOf(owner).listed]);
     return [...ofOwners, ...pods.listed.map((pod) => [pod])].map((things) => ({
       wall: wall.key,

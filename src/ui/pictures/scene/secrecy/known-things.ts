@@ -11,7 +11,7 @@ import { printedStateOfEntrance } from '../../facts/traffic/entrances.ts';
 import { printedStateOfDns } from '../../facts/traffic/names.ts';
 import { isPastSecret } from '../../subject/focus.ts';
 import type { Subject } from '../../subject/subject.ts';
-import { shownDetailsOf } from './shown.ts';
+import { isLookedAt, shownDetailsOf } from './shown.ts';
 import { unknownWordsIn } from './words.ts';
 
 type Askable = keyof (typeof unknownWordsIn)['en']['kinds'];
@@ -46,7 +46,7 @@ export function printedStateOf(subject: Subject, thing: Thing): Partial<Omit<Vis
     case 'name':
       return { ...(thing.key === 'dns' ? printedStateOfDns(subject) : unrevealed), isMissing: false };
     case 'file':
-      return thing.isMissing ? {} : { ...unrevealed, kind: '' };
+      return thing.isMissing || isLookedAt(subject, thing) ? {} : { ...unrevealed, kind: '' };
     case 'policy':
       return thing.isMissing ? {} : unrevealed;
     case 'route':
@@ -89,7 +89,8 @@ export function knownDetailsOf(
   const kinds = (exists ? (askable[thing.shape] ?? []) : []).filter((kind) => asked.includes(kind));
   // A detail appears only in the place of its `?`, so that looking at a thing adds no other rows to it.
   const known = thing.details.flatMap((detail) => {
-    if (isKept(detail)) return detail;
+    // Whoever has read a file sees how an edit makes it differ from the cluster.
+    if (isKept(detail) || (thing.shape === 'file' && details.includes(detail))) return detail;
     return details.includes(detail) && kinds.some((kind) => kind === detail.kind) ? withoutVerdict(detail, thing) : [];
   });
   const unknown = kinds.filter((kind) => !wholeKinds.includes(kind) && !known.some((detail) => detail.kind === kind));

@@ -2,7 +2,9 @@
 import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
 import type { Detail, DetailKind, Thing } from '../../facts/thing.ts';
 import { type Look, type Mark, wordsIn } from '../../subject/last-command.ts';
+import { targetOf } from '../../subject/objects.ts';
 import type { Subject } from '../../subject/subject.ts';
+import { podsOfEntry } from '../../subject/workloads.ts';
 
 /** A table of `kubectl get` may have a column for these. Any other word in a row is there by chance. */
 const inTables: readonly DetailKind[] = ['address', 'container', 'label', 'selector'];
@@ -23,19 +25,44 @@ export function shownDetailsOf(subject: Subject, { details, key, shape }: Thing)
   const pages = looksSinceChange(subject, key).filter(({ servers }) => servers.has(key));
   const ownKinds = shape === 'pod' || shape === 'visitor' ? inPods : inObjects;
   const wholeKinds = readings.some(isPrintedWhole) ? ownKinds : [];
+  const templates = shape === 'pod' ? looksAtClaimsOf(subject, key) : [];
   const isShown = (detail: Detail) =>
     wholeKinds.includes(detail.kind) ||
+    (detail.kind === 'mount' && templates.some((look) => isPrinted(detail, look))) ||
     readings.some(({ look, mark }) => (!mark.isRow || inTables.includes(detail.kind)) && isPrinted(detail, look)) ||
     (detail.kind === 'value' && pages.some((look) => isPrinted(detail, look)));
   return { details: details.filter(isShown), wholeKinds };
 }
 
-/** No request to the cluster reads a file, so it counts as read once a command has printed all the fields that are drawn. */
+/** The commands that have printed the claims in the template of this pod's workload. */
+function looksAtClaimsOf(subject: Subject, pod: string): Look[] {
+  const isOwner = (key: string) =>
+    /^(deployment|statefulset|daemonset)\//.test(key) &&
+    podsOfEntry(subject.world, key).some((each) => targetOf(each) === pod);
+  const looks = (subject.looks ?? []).filter(({ words }) => words.has('claimname'));
+  const owners = [...new Set(looks.flatMap(({ read }) => [...read.keys()]))].filter(isOwner);
+  return owners.flatMap((owner) =>
+    readingsOf(subject, owner).flatMap(({ look }) => (looks.includes(look) ? look : [])),
+  );
+}
+
+/**
+ * No request to the cluster reads a file, so it counts as read once a command has printed the fields that are drawn.
+ * It stays so while the learner edits its other values, unless that output may have come from the cluster.
+ */
 function shownOfFile({ looks = [] }: Subject, details: readonly Detail[]): Shown {
-  const isShown =
-    details.length > 0 &&
-    looks.some((look) => details.every((each) => look.words.has(each.name) && isPrinted(each, look)));
+  const identity = details.filter(({ name }) => name === 'kind' || name === 'name');
+  const isRead = (look: Look) =>
+    details.every(({ name }) => look.words.has(name)) &&
+    (look.read.size === 0 && identity.length > 0 ? identity : details).every((each) => isPrinted(each, look));
+  const isShown = details.length > 0 && looks.some(isRead);
   return isShown ? { details, wholeKinds: ['field'] } : { details: [], wholeKinds: [] };
+}
+
+/** Whether a command has shown anything of this thing. */
+export function isLookedAt(subject: Subject, thing: Thing): boolean {
+  const { details, wholeKinds } = shownDetailsOf(subject, thing);
+  return details.length + wholeKinds.length > 0;
 }
 
 /** Whether a command has printed the Endpoints of a Service, or its EndpointSlices. `describe` does so too. */

@@ -3,6 +3,7 @@
  * It hands them a reduced view to choose by, and then keeps of their scene only what it lists, so a new detail or link is secret without further code.
  */
 
+import { shortName } from '../../../../lessons/run/moments/target.ts';
 import { type Detail, type DetailKind, type Link, type Thing, unrevealed } from '../../facts/thing.ts';
 import type { View } from '../../facts/view.ts';
 import { effectsOf, hasEntry } from '../../subject/entries.ts';
@@ -28,7 +29,12 @@ function withSymptomAlone<Scene extends ClusterScene>(scene: Scene, subject: Sub
   // Their revisions would tell their owners.
   const lone: readonly Thing[] = tiersIn(scene).flatMap(({ pods }) => pods.listed);
   return mapThings({ ...scene, links }, (thing) => {
-    const isKept = ({ isSymptom, kind }: Detail) => kind === 'node' || isSymptom === true || thing.shape === 'user';
+    // The wire of a route's rule is broken only once the learner has read both of its ends.
+    const deadEnds = links.flatMap(({ from, health, to }) =>
+      thing.shape === 'route' && from === thing.key && health === 'broken' ? shortName(to) : [],
+    );
+    const isKept = ({ isSymptom, kind, value }: Detail) =>
+      kind === 'node' || isSymptom === true || thing.shape === 'user' || (kind === 'rule' && deadEnds.includes(value));
     const details = [...restartsOf(subject, thing), ...knownDetailsOf(subject, thing, scene.askedDetails, isKept)];
     const state = planes.includes(thing) ? unrevealed : printedStateOf(subject, thing);
     return { ...state, ...(lone.includes(thing) && { revision: undefined }), details };
