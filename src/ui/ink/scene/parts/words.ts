@@ -8,7 +8,7 @@ type ShortStates = Readonly<Partial<Record<Lifecycle, string>>>;
 
 const shortStates: Bilingual<ShortStates> = {
   en: { starting: 'starting' },
-  es: { starting: 'arranca', unready: 'no listo' },
+  es: { starting: 'iniciando', unready: 'no listo' },
 };
 
 const en = {

@@ -18,6 +18,7 @@ import { usedDetailsOf } from '../objects/object-of.ts';
 import { securityOfPod } from '../pod-security.ts';
 import type { Detail, DetailKind } from '../thing.ts';
 import { isDeleted } from './deleted.ts';
+import { hasNewImage } from './pod-state.ts';
 import { probesOf } from './probes.ts';
 import { podWords } from './words.ts';
 
@@ -100,7 +101,9 @@ function containersOf({ language, world }: Subject, pod: Pod): Detail[] {
     const status = statusesOf(pod).find(({ name }) => name === container.name);
     const restarts = status?.restartCount ? podWords[language].restarts(status.restartCount) : '';
     const word = [role, restarts].filter(Boolean).join(', ') || undefined;
-    return { ...containerOf(container), word, health: healthOfContainer(status, running.includes(container.name)) };
+    const isRunning = running.includes(container.name);
+    const isReplaced = !isRunning && status?.state?.running !== undefined && hasNewImage(pod, container);
+    return { ...containerOf(container), word, health: isReplaced ? 'working' : healthOfContainer(status, isRunning) };
   };
   const first = (pod.spec.initContainers ?? []).map((each) => detailOf(each, each.restartPolicy ? 'sidecar' : 'init'));
   const main = pod.spec.containers.map((each) => detailOf(each, ''));

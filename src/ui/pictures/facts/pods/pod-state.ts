@@ -4,7 +4,7 @@ import { runningContainersOf } from '../../../../sim/cluster/observe/close-ups/n
 import { isOver, isTrue } from '../../../../sim/cluster/observe/objects.ts';
 import { memoryOf } from '../../../../sim/cluster/observe/processes.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
-import type { Pod as ApiPod } from '../../../../sim/k8s/api/types.ts';
+import type { Pod as ApiPod, Container } from '../../../../sim/k8s/api/types.ts';
 import { podView } from '../../../cluster/cluster-view.ts';
 import { MomentMemo } from '../../subject/moment-memo.ts';
 import type { Subject } from '../../subject/subject.ts';
@@ -38,6 +38,8 @@ export function stateOfPod(subject: Subject, pod: ApiPod): PodState {
   if (reported.lifecycle === 'done' && runs()) return { lifecycle: 'unready', ...working(words.notReady) };
   const isSaidToRun = reported.lifecycle === 'ready' || reported.lifecycle === 'unready';
   if (!isSaidToRun || runs()) return reported;
+  if (!isSilent && pod.spec.containers.some((each) => hasNewImage(pod, each)))
+    return { lifecycle: 'starting', ...working(words.restarting) };
   // A container that is meant to end has ended, and the kubelet reports it within a second.
   const mayEnd = pod.spec.restartPolicy !== 'Always' && !isSilent;
   return mayEnd
@@ -47,6 +49,12 @@ export function stateOfPod(subject: Subject, pod: ApiPod): PodState {
 
 export function isRunning(world: World, pod: ApiPod): boolean {
   return hasFirstProcess(world, pod) || runningContainersOf(world.kernel.state, pod).length > 0;
+}
+
+/** Whether the pod names another image than the container last ran, so that the kubelet replaces it. The status has the image's full name. */
+export function hasNewImage({ status }: ApiPod, { image = '', name }: Container): boolean {
+  const ran = status?.containerStatuses?.find((each) => each.name === name)?.image;
+  return ran !== undefined && !image.includes('@') && !ran.includes(image);
 }
 
 export function hasNoPower({ kernel }: World, machine: string): boolean {

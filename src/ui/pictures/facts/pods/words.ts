@@ -4,6 +4,7 @@ import type { Bilingual, Language } from '../../../../sim/lib/language.ts';
 const english = {
   notReady: 'not Ready',
   notRunning: 'not running',
+  restarting: 'restarting',
   stillRuns: 'still running',
   staticPod: 'static pod',
   noPower: 'no power',
@@ -33,6 +34,7 @@ type PodWords = typeof english;
 const spanish: PodWords = {
   notReady: 'no está listo',
   notRunning: 'detenido',
+  restarting: 'reiniciando',
   stillRuns: 'aún en marcha',
   staticPod: 'static pod',
   noPower: 'sin corriente',
