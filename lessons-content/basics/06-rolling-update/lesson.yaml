@@ -29,7 +29,7 @@ world:
 picture: [pod/visitor, service/menu]
 controls:
   - { at: deployment/menu, en: Roll out 2.0, es: Desplegar 2.0, run: "kubectl set image deployment/menu menu=cafe/menu:2.0" }
-  - { at: deployment/menu, en: Break it, es: Romperlo, run: "kubectl set image deployment/menu menu=cafe/menu:broken" }
+  - { at: deployment/menu, en: Break, es: Romper, run: "kubectl set image deployment/menu menu=cafe/menu:broken" }
   - { at: deployment/menu, en: Go back, es: Volver atrás, run: "kubectl rollout undo deployment/menu" }
 steps:
   - { id: see }
@@ -46,7 +46,6 @@ steps:
     decoys: [["kubectl rollout restart deployment/web"], ["kubectl set image deployment/web web=cafe/web:2.0"]]
   - { id: sam }
   - id: fix
-    symptomOnly: true
     goals: [healthy]
     marks: { at: deployment/web, en: version 3.0 crashes at its start, es: la versión 3.0 falla al arrancar }
   - { id: debrief }

@@ -555,7 +555,7 @@ inBrowser('the embed of rolling-update rolls out a good and a broken version, an
   await sees('Menu 1.0');
   await presses('Roll out 2.0');
   await sees('Menu 2.0');
-  await presses('Break it');
+  await presses('Break');
   await sees(/Error|CrashLoopBackOff/);
   await presses('Go back');
   await sees('deployment.apps/menu rolled back');

@@ -139,7 +139,7 @@ export function chosenDetailsOf(subject: View): Pick<Arranged, 'askedDetails' | 
     !(isTeaching && (isAboutPicking(askedDetails) || isAboutContents)) && 'container',
     hostsOf(world, 'worker').length > 1 && 'node',
     (!isTeaching || (hasService && !isAboutPicking(askedDetails))) && 'label',
-    (hasService || !isTeaching) && 'address',
+    (!isTeaching || (hasService && focus.lesson.track !== 'basics')) && 'address',
     !isTeaching && 'probe',
     !isTeaching && 'resource',
   ];
