@@ -150,7 +150,7 @@ test('a rule that names a wrong port says so once both of its ends have been rea
 test("a workload's template shows which claim its pod mounts, and ends the wire to another", async () => {
   const claim = (name: string) =>
     `echo '{"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"${name}"},"spec":{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}' | kubectl apply -f -`;
-  const { links, subject, type, values } = await openOn(
+  const { links, type, values } = await openOn(
     '{ workers: 1, addons: { localPath: true } }',
     ['deployment/web', 'pvc/orders'],
     claim('orders'),
