@@ -31,6 +31,7 @@ steps:
     solution: ["kubectl create namespace staging", "kubectl apply -f web.yaml -n staging"]
     decoys: [["kubectl create namespace staging", "kubectl apply -f web.yaml"]]
   - { id: names, picture: [pod/client, service/web, service/staging/web] }
+  - { id: across, picture: [pod/client, service/staging/web] }
   - { id: sam, picture: [pod/client, service/staging/menu] }
   - id: fix
     symptomOnly: true
