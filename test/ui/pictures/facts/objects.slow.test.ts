@@ -303,9 +303,13 @@ test('an overlay says what it changes in its base, and whether the cluster has t
 test('a release has its revisions, and a custom object its columns and references', async () => {
   const { line, links, type, run, world } = await open();
   await type('helm create shop', 'helm install shop ./shop', 'helm upgrade shop ./shop --set replicaCount=0');
-  expect(line('release/default/shop')).toBe('shop: revision 2; (earlier revisions: 1)');
-  await type(...Array.from({ length: 4 }, () => 'helm rollback shop 2'));
-  expect(line('release/default/shop')).toBe('shop: revision 6; (earlier revisions: …, 2, 3, 4, 5)');
+  expect(line('release/default/shop')).toBe(
+    'shop: revision 2; (chart shop + replicaCount=0); (revision 1: default values)',
+  );
+  await type('helm rollback shop 2', 'helm upgrade shop ./shop --set replicaCount=0,db.password=mocha');
+  expect(line('release/default/shop')).toBe(
+    'shop: revision 4; (chart shop + db.password=•••• and 1 more); (revision 3: replicaCount=0); (revision 2: replicaCount=0)',
+  );
   await run(
     'kubectl create secret generic beans',
     create(`{ apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: { name: roasts.cafe.example },

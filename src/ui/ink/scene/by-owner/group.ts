@@ -91,6 +91,8 @@ function framed(frame: Thing, gate: Gate | undefined, content: Block, pen: Pen):
     const heading = hasRoom ? [title, ...details] : [title];
     return keyed(frame.key, stacked([lines([asManyAsFit(heading, room)]), inside]));
   }
-  const label = asManyAsFit(details, pen.width - 4);
+  // The earlier revisions of a release leave its neighbour the room beside it.
+  const isShared = frame.shape === 'release' && pen.scene.groups.length > 1;
+  const label = asManyAsFit(details, isShared ? Math.max(inside.width, pen.width / 2 - 6) : pen.width - 4);
   return keyed(frame.key, boxed({ edge: edgeOf(frame, pen.scene), title, label, inside }));
 }

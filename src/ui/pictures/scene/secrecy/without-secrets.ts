@@ -56,7 +56,10 @@ function withoutClues<Scene extends ClusterScene>(scene: Scene, subject: Subject
   const links = scene.links.map(
     (link): Link => (link.kind === 'traffic' && link.health === 'broken' ? { ...link, ...unrevealed } : link),
   );
+  // The remarks of a release are its values.
+  const isKept = ({ shape }: Thing, { kind }: Detail) =>
+    shape === 'user' || (shape !== 'release' && kept.includes(kind));
   return mapThings({ ...scene, links }, (thing) => ({
-    details: knownDetailsOf(subject, thing, asked, ({ kind }) => kept.includes(kind) || thing.shape === 'user'),
+    details: knownDetailsOf(subject, thing, asked, (detail) => isKept(thing, detail)),
   }));
 }
