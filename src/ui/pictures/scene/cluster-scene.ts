@@ -42,6 +42,8 @@ export interface ByOwnerScene extends Arranged {
   readonly kind: 'byOwner';
   /** The most important group comes first. */
   readonly groups: readonly Group[];
+  /** The keys of the things that are drawn only because the learner has touched them. */
+  readonly strays?: readonly string[] | undefined;
 }
 
 /** An application, or the things of a namespace or a release. */

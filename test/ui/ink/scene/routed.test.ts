@@ -105,7 +105,8 @@ test('the wire to a refused route ends at the border of its namespace', () => {
     │ │ ( Gateway door ) admits only namespace default                           │
     │ ├─✗── Namespace bakery ────────────────────────────────────────────────────┤
     │ │    ( HTTPRoute cakes ▲ not allowed ) ╌ cakes.example/*                   │
-    ╰─▸ ( Ingress cakes ) ─ cakes.example/* ──▸ ( Service cakes ) ─▸ ● ●  cakes  │"
+    ╰─▸ ( Ingress cakes ) ─ cakes.example/* ──▸ ( Service cakes ) ─▸ ● ●  cakes  │
+      ╰──────────────────────────────────────────────────────────────────────────╯"
   `);
 });
 
@@ -116,6 +117,7 @@ test('the wire to an admitted route crosses that border', () => {
     │ │ ( Gateway door ) admits only namespace default                           │
     │ ├─┼── Namespace bakery ────────────────────────────────────────────────────┤
     │ │ ╰▸ ( HTTPRoute cakes ) ─ cakes.example/* ╮                               │
-    ╰─▸ ( Ingress cakes ) ─ cakes.example/* ─────┴▸ ( Service cakes ) ─▸ ● ●     │"
+    ╰─▸ ( Ingress cakes ) ─ cakes.example/* ─────┴▸ ( Service cakes ) ─▸ ● ●     │
+      ╰──────────────────────────────────────────────────────────────────────────╯"
   `);
 });

@@ -1,4 +1,5 @@
 /** Draws the arrangement by owner in characters. The picture stands at the top left, and the last row is kept for the notes. */
+import { withoutStrays } from '../../../pictures/scene/by-owner/strays.ts';
 import { type ByOwnerScene, type Note, thingsOf } from '../../../pictures/scene/cluster-scene.ts';
 import { thingsThatSay } from '../../../pictures/scene/repeated-notes.ts';
 import type { Row } from '../../rows.ts';
@@ -14,7 +15,7 @@ import { hasParts } from './owner-box.ts';
 import { captionOf } from './owner-label.ts';
 import type { Pen } from './pen.ts';
 import { isRouted } from './route-rows.ts';
-import { routedBlock } from './routed.ts';
+import { type RoutedBlock, routedBlock } from './routed.ts';
 import { writeStatuses } from './statuses.ts';
 import { tableOf } from './table.ts';
 import { drawWires } from './wires.ts';
@@ -26,13 +27,14 @@ const groupGap = 3;
 const tallFrom = 18;
 
 /** @returns at most `room.height` rows of at most `room.width` cells, and none if the room is too low */
-export function drawByOwner(scene: ByOwnerScene, room: SceneRoom): Row[] {
+export function drawByOwner(whole: ByOwnerScene, room: SceneRoom): Row[] {
   if (room.height < leastHeight) return [];
-  const { block, pen } = layoutOf(scene, room);
+  const { block, pen } = layoutOf(whole, room);
+  const { scene } = pen;
   const width = Math.min(room.width, widestOf(block));
   // An audience looks at the middle of the screen.
   const x = room.isLarge ? Math.floor((room.width - width) / 2) : 0;
-  const sheet = new Sheet(room.width, block.height);
+  const sheet = new Sheet(room.width, block.height + Number(block.isOpenBelow ?? false));
   block.draw(sheet, { x, y: 0, width, height: block.height });
   drawWires(sheet, pen.wires, scene, pen.isLarge);
   const unsaid = writeStatuses(sheet, pen.statuses, scene.language);
@@ -40,12 +42,33 @@ export function drawByOwner(scene: ByOwnerScene, room: SceneRoom): Row[] {
     thingsThatSay(note, scene).some(({ key }) => sheet.areas.has(key) && !unsaid.has(key) && !sheet.counted.has(key));
   const notes = scene.notes.filter((note) => !isSaid(note));
   const below = rowsBelow({ ...scene, notes }, pen, sheet, x, room.height - block.height);
-  return [...sheet.paint(room.theme), ...below.map((row) => paintPhrase(row, room.theme))];
+  const picture = sheet.paint(room.theme).slice(0, below.length > 0 ? block.height : undefined);
+  return [...picture, ...below.map((row) => paintPhrase(row, room.theme))];
 }
 
-/** Takes the first form that fits, from the one that the room holds, and leaves that one in the room. */
-function layoutOf(scene: ByOwnerScene, room: SceneRoom): { readonly block: Block; readonly pen: Pen } {
-  const { held = { form: 0 }, isLarge = false, width } = room;
+interface Layout {
+  readonly block: RoutedBlock;
+  readonly pen: Pen;
+  /** The index of its form. That of the table is the number of forms. */
+  readonly form: number;
+}
+
+/** Leaves the form in the room. Strays are left out if they would make the subject a table, or cost it its frames. */
+function layoutOf(scene: ByOwnerScene, room: SceneRoom): Layout {
+  const { held = { form: 0 } } = room;
+  const whole = firstThatFits(scene, room, held.form);
+  const subject = whole.pen.form.hasFrames ? undefined : withoutStrays(scene);
+  const alone = subject && firstThatFits(subject, room, held.form);
+  const isTable = ({ form }: Layout) => form >= formsFor(room.isLarge ?? false).length;
+  const keepsFrames = alone?.pen.form.hasFrames && subject?.groups.some(({ frame }) => frame);
+  const layout = alone && (keepsFrames || (isTable(whole) && !isTable(alone))) ? alone : whole;
+  held.form = layout.form;
+  return layout;
+}
+
+/** @param first  the index of the most generous form that it may take */
+function firstThatFits(scene: ByOwnerScene, room: SceneRoom, first: number): Layout {
+  const { isLarge = false, width } = room;
   const height = Math.max(1, room.height - Math.max(1, rowsForMoments(scene, width)));
   const common = { scene, outline: outlineOf(scene), width, isLarge, tileHeight: room.height >= tallFrom ? 5 : 3 };
   const penFor = (form: Form): Pen => ({
@@ -55,14 +78,14 @@ function layoutOf(scene: ByOwnerScene, room: SceneRoom): { readonly block: Block
     wires: [],
     statuses: [],
   });
-  for (const form of formsFor(isLarge).slice(held.form)) {
+  const forms = formsFor(isLarge);
+  for (const [index, form] of forms.slice(first).entries()) {
     const pen = penFor(form);
     const block = isRouted(scene) ? routedBlock(pen, height) : packed(pen, height);
-    if (block) return { block, pen };
-    held.form++;
+    if (block) return { block, pen, form: first + index };
   }
   const pen = penFor(tableForm);
-  return { block: tableOf(pen, height), pen };
+  return { block: tableOf(pen, height), pen, form: Math.max(first, forms.length) };
 }
 
 /** Groups stand side by side as far as they fit, and then further down. */

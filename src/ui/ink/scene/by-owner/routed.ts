@@ -7,7 +7,7 @@
  *        ┗━ menu.cafe.example/wine* ━▸ ( Service wine ) ─▸ ●    Deployment wine
  */
 import type { Link, Thing, Visitor } from '../../../pictures/facts/thing.ts';
-import type { Group } from '../../../pictures/scene/cluster-scene.ts';
+import { type Group, noAttention } from '../../../pictures/scene/cluster-scene.ts';
 import {
   type Block,
   drawFrame,
@@ -63,8 +63,13 @@ interface Band {
   readonly height: number;
 }
 
+export interface RoutedBlock extends Block {
+  /** The lower edge of its last frame lies in the row below it, which shows it while no note stands there. */
+  readonly isOpenBelow?: boolean;
+}
+
 /** A route with a single rule has it in its own row. Without boxes, the last frame stays open below if the room has no row for its edge. */
-export function routedBlock(pen: Pen, height: number): Block | undefined {
+export function routedBlock(pen: Pen, height: number): RoutedBlock | undefined {
   const isSimple = pen.scene.groups.every((group) =>
     routeRowsOf(group, pen, true).every(({ branch, head }) => head || !branch),
   );
@@ -73,7 +78,7 @@ export function routedBlock(pen: Pen, height: number): Block | undefined {
     .find((block) => block.width <= pen.width && block.height <= height);
 }
 
-function blockOf(pen: Pen, isInline: boolean, isClosed: boolean): Block {
+function blockOf(pen: Pen, isInline: boolean, isClosed: boolean): RoutedBlock {
   const hasGateway = ({ entrance }: Group) => Number(entrance.some(({ kind }) => kind === 'Gateway'));
   const groups = pen.scene.groups.toSorted((a, b) => hasGateway(b) - hasGateway(a));
   const visitors = groups.flatMap((group) => group.visitors);
@@ -96,6 +101,7 @@ function blockOf(pen: Pen, isInline: boolean, isClosed: boolean): Block {
   return {
     width: widthBy(({ width }) => width),
     widest: widthBy(widestOf),
+    isOpenBelow: isFramed && !isClosed,
     height: above.height + total(bands.map(({ height }) => height + Number(isFramed))) + Number(isFramed && isClosed),
     draw(sheet, area) {
       above.draw(sheet, area);
@@ -109,7 +115,9 @@ function blockOf(pen: Pen, isInline: boolean, isClosed: boolean): Block {
         drawBand(sheet, band, { ...area, y, width: area.width - right }, left, column);
         y += band.height;
       }
-      for (const [frame, place] of frames) drawFrame(sheet, place, edgeOf(frame, pen.scene));
+      // A thick line is the way of a request here, so a frame that a command has read lights only its name.
+      const unread = { ...pen.scene, attention: noAttention };
+      for (const [frame, place] of frames) drawFrame(sheet, place, edgeOf(frame, unread));
       for (const [frame, place] of frames) labelFrame(sheet, frame, place, pen);
       for (const band of bands) wireRules(sheet, band, area.x, column, pen);
       wireEntrance(sheet, groups, pen);
@@ -186,7 +194,7 @@ function drawBand(sheet: Sheet, { height, lines, sides }: Band, area: Area, left
 }
 
 function titleOf(frame: Thing, pen: Pen): Phrase {
-  return headingOf(frame, pen, { isBrief: true, hasKind: true }, true);
+  return headingOf(frame, pen, { isBrief: true, hasKind: true });
 }
 
 function labelFrame(sheet: Sheet, frame: Thing, area: Area, pen: Pen): void {

@@ -10,6 +10,7 @@ import { type Brush, stateOf } from '../parts/look.ts';
 import { flowed, isEmpty, type Phrase, separated, span, widthOf } from '../parts/phrase.ts';
 import type { Area, Sheet } from '../parts/sheet.ts';
 import { cardOf, isRound, kindOf, pillOf, type ThingForm } from '../parts/things.ts';
+import { partWordsIn } from '../parts/words.ts';
 import { mannerOf } from './core.ts';
 import { keysOfCore } from './members.ts';
 import type { Pen } from './pen.ts';
@@ -187,11 +188,12 @@ export function wireSides(sheet: Sheet, tier: Tier, core: Area, pen: Pen): void 
   }
 }
 
-/** `web ◂─ │ ConfigMap today │  ─▸ ( PVC orders ) ─▸ │ PV disk │`. A thing has a detail of the subject where that costs no row. */
+/** `pod settings: │ ConfigMap today │ web ─▸ ( PVC orders ) ─▸ │ PV disk │`. A thing has a detail of the subject where that costs no row. */
 export function sidesBelow(tier: Tier, pen: Pen, width: number): Block {
-  const chains = [...tier.sources.map((source) => [source]), ...tier.chains];
-  const start = tier.isOfFolders ? tier.sources.map(({ key }) => key) : keysOfCore(tier);
   const [user] = [...tier.owners, ...tier.pods.listed];
+  const settings = user ? tier.sources.filter(({ shape }) => shape === 'setting') : [];
+  const chains = [...tier.sources.flatMap((source) => (settings.includes(source) ? [] : [[source]])), ...tier.chains];
+  const start = tier.isOfFolders ? tier.sources.map(({ key }) => key) : keysOfCore(tier);
   const brush = { ...pen, level: { ...pen.level, details: pen.scene.askedDetails, mostOfKind: 1 } };
   const rowsWith = (detailed: readonly Thing[]) => {
     const draw = (thing: Thing) =>
@@ -200,15 +202,38 @@ export function sidesBelow(tier: Tier, pen: Pen, width: number): Block {
         ...(detailed.includes(thing) ? detailRows(thing, brush, widestDetail).slice(0, 1) : []),
       ]);
     const phrases = chains.flatMap((chain) => chainPhrases(chain, start, pen, draw));
-    return flowed([user && chains.length > 0 ? [span(user.name, 'dim')] : [], ...phrases], width);
+    const own = user && settings.length > 0 ? settingPhrases(settings, user, start, pen, draw) : [];
+    return flowed([...own, user && chains.length > 0 ? [span(user.name, 'dim')] : [], ...phrases], width);
   };
   const height = rowsWith([]).length;
   const detailed: Thing[] = [];
-  for (const thing of chains.flat()) {
+  for (const thing of [...settings, ...chains.flat()]) {
     const rows = rowsWith([...detailed, thing]);
     if (rows.length === height && rows.every((row) => widthOf(row) <= width)) detailed.push(thing);
   }
   return lines(rowsWith(detailed));
+}
+
+/** In a row of arrows, each setting would seem to feed the one before it. So words say whose they are, and only a link that is in trouble or unknown has its arrow. */
+function settingPhrases(
+  settings: readonly Thing[],
+  user: Thing,
+  start: readonly string[],
+  pen: Pen,
+  draw: (thing: Thing) => Phrase,
+): Phrase[] {
+  const { groups, language, links } = pen.scene;
+  const words = partWordsIn[language];
+  const isAlone = groups.flatMap(({ tiers }) => tiers).filter((tier) => keysOfCore(tier).length > 0).length === 1;
+  const isTelling = (link: Link) => isTrouble(link) || link.health === 'unrevealed';
+  return [
+    [span(isAlone ? words.podSettings : words.settingsOf(user.name), 'dim')],
+    ...settings.flatMap((setting) =>
+      linksBetween(links, [setting.key], start).some(isTelling)
+        ? chainPhrases([setting], start, pen, draw)
+        : [draw(setting)],
+    ),
+  ];
 }
 
 /** @param start  the keys of what stands before the chain. @returns each thing after the arrow of its link */

@@ -18,6 +18,8 @@ const en = {
   /** In the place of the name of a pod that does not exist yet. */
   missing: 'missing',
   also: 'also:',
+  podSettings: 'pod settings:',
+  settingsOf: (workload: string) => `settings of ${workload}:`,
 };
 
 const es: typeof en = {
@@ -25,6 +27,8 @@ const es: typeof en = {
   shortStates: shortStates.es,
   missing: 'falta',
   also: 'además:',
+  podSettings: 'ajustes de los pods:',
+  settingsOf: (workload) => `ajustes de ${workload}:`,
 };
 
 export const partWordsIn: Bilingual<typeof en> = { en, es };

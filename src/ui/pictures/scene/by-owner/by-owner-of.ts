@@ -94,10 +94,13 @@ function arranged(subject: View): ByOwnerScene {
     ...linksOfUse(subject, things),
     ...(isBuilding(subject) ? groups.flatMap(plannedLinksOf) : []),
   ];
+  const isStray = (target: string) =>
+    !wanted.named.includes(target) && !callers.some(({ way }) => way.includes(target));
   return {
     kind: 'byOwner',
     language: subject.language,
     groups,
+    strays: wanted.isWhole ? [] : wanted.targets.filter((target) => keys.has(target) && isStray(target)),
     links: links.filter(({ from, to }) => keys.has(from) && keys.has(to)),
     trips: sent.trips,
     notes: notesOf(subject, groups, leftOut),

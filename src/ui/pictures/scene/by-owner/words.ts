@@ -12,6 +12,7 @@ const english = {
   upToDate: (count: number) => `${count} up to date`,
   noPower: (machines: readonly string[], more: number) => `${listed('en', machines, more)}: no power`,
   noApplication: 'No application runs in this cluster yet',
+  inNamespace: (thing: string, namespace: string) => `${thing} in ${namespace}`,
   leftOut: (names: readonly string[], more: number) => `also: ${listed('en', names, more)}`,
 };
 
@@ -21,6 +22,7 @@ const spanish: typeof english = {
   upToDate: (count) => (count === 1 ? '1 actualizado' : `${count} actualizados`),
   noPower: (machines, more) => `${listed('es', machines, more)}: sin corriente`,
   noApplication: 'Aún no hay ninguna aplicación en este clúster',
+  inNamespace: (thing, namespace) => `${thing} en ${namespace}`,
   leftOut: (names, more) => `además: ${listed('es', names, more)}`,
 };
 
