@@ -42,20 +42,20 @@ goals:
   three:
     exists: deployment/web
     and:
-      - { podsReady: { selector: app=web, count: 3, owned: true, runs: "nginx:1.27" } }
+      - { podsReady: { selector: app=web, count: 3, of: deployment/web, runs: "nginx:1.27" } }
       - { object: { target: deployment/web, path: status.updatedReplicas, equals: "3" } }
       - { object: { target: deployment/web, path: status.replicas, equals: "3" } }
       - { object: { target: deployment/web, path: status.readyReplicas, equals: "3" } }
     stableFor: 1s
   five:
-    podsReady: { selector: app=web, count: 5, owned: true, runs: nginx }
+    podsReady: { selector: app=web, count: 5, of: deployment/web, runs: nginx }
     and:
       - { object: { target: deployment/web, path: status.updatedReplicas, equals: "5" } }
       - { object: { target: deployment/web, path: status.replicas, equals: "5" } }
       - { object: { target: deployment/web, path: status.readyReplicas, equals: "5" } }
     stableFor: 1s
   open:
-    podsReady: { selector: app=web, count: 4, owned: true, runs: nginx }
+    podsReady: { selector: app=web, count: 4, of: deployment/web, runs: nginx }
     and:
       - { object: { target: deployment/web, path: status.updatedReplicas, equals: "4" } }
       - { object: { target: deployment/web, path: status.replicas, equals: "4" } }
