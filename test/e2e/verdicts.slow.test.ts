@@ -41,7 +41,7 @@ test('a fix that grants too much keeps the goal open, and the screen says what i
     app.enters('siguiente');
     await app.sees(`${step}/5 · `);
   }
-  await app.sees('robot no puede hacer list de pods en shop', 15_000);
+  await app.sees('robot no tiene el permiso list sobre pods en shop', 15_000);
   app.enters('kubectl create rolebinding views -n shop --clusterrole=view --serviceaccount=shop:robot');
   await app.sees(/○ Objetivo: [\s\S]*✗ El robot vuelve a contar/, 30_000);
   app.enters('deshacer');

@@ -14,6 +14,9 @@ import { portOfContainers, shortImage, urlPath, withoutRegistry } from './spelli
 
 type Container = Pod['spec']['containers'][number];
 
+/** A pod may become ready while a request waits, and it may take a moment more until requests reach it. */
+const STARTING_MS = 5_000;
+
 export function unmetPods(cluster: ClusterView, predicate: PredicateOf<'podsReady'>): Lack | undefined {
   const { namespace, selector, count, nodes: spread = 0, owned = false, of, runs = '', probe } = predicate;
   const selected = selectedPods(cluster, namespace, selector);
@@ -219,16 +222,22 @@ function readyEndpoints(cluster: ClusterView, namespace: string, service: string
     .filter((endpoint) => at(endpoint, 'conditions', 'ready') !== false);
 }
 
+function readySinceMs({ status }: Pod): number {
+  return Date.parse(status?.conditions?.find(({ type }) => type === 'Ready')?.lastTransitionTime ?? '');
+}
+
 /**
  * For a request that got no answer: where it stops at the Service of this URL. Undefined if the URL names no Service.
  * @param own         the sender's namespace
  * @param isResolved  false if DNS did not know the name, so the request cannot have come to a Service that exists
+ * @param nowMs       the time of day; without it, no pod counts as new
  */
 export function serviceTrouble(
   cluster: ClusterView,
   url: string,
   own: string,
   isResolved = true,
+  nowMs = Number.NaN,
 ): Sentence | undefined {
   const [, name, namespace = own, port = '80'] =
     /^http:\/\/([a-z][\w-]*)(?:\.([\w-]+)(?:\.svc[\w.]*)?)?(?::(\d+))?(?:\/|$)/.exec(url) ?? [];
@@ -247,9 +256,12 @@ export function serviceTrouble(
   const used = ports.find((each) => text(each, 'port') === port);
   if (used === undefined)
     return (words) => words.noPort(what, port, ports.map((each) => text(each, 'port')).join(', '));
-  if (readyEndpoints(cluster, namespace, name).length > 0)
-    return (words) => words.forwards(what, text(used, 'targetPort'));
   const selected = selectedPods(cluster, namespace, selector);
+  if (readyEndpoints(cluster, namespace, name).length > 0) {
+    const ready = selected.filter((pod) => isTrue(pod, 'Ready'));
+    const isStarting = ready.length > 0 && ready.every((pod) => Math.abs(nowMs - readySinceMs(pod)) < STARTING_MS);
+    return (words) => (isStarting ? words.justStarted(what) : words.forwards(what, text(used, 'targetPort')));
+  }
   if (selected.length === 0) return (words) => words.selectsNothing(what, selector);
   return firstTrouble(selected) ?? ((words) => words.noEndpoints(what));
 }

@@ -3,7 +3,7 @@ import type { Gateway } from '../../shell/laptop/gateway/gateway.ts';
 import { createShell } from '../../shell/laptop/prompt/shell.lazy.ts';
 import { fileOfPod, fileOn, parseKubeconfig } from '../../sim/cluster/observe/machines.ts';
 import { objectNamed, partsOfTarget } from '../../sim/cluster/observe/objects.ts';
-import type { World } from '../../sim/cluster/world.ts';
+import { type World, wallMs } from '../../sim/cluster/world.ts';
 import type { HttpRequest, HttpResponse } from '../../sim/k8s/api/http.ts';
 import type { Pod } from '../../sim/k8s/api/types.ts';
 import { SECOND } from '../../sim/lib/units.ts';
@@ -11,7 +11,7 @@ import type { Access, PredicateOf } from '../format/task/goal.ts';
 import type { Lack, RequestOutcome } from '../format/task/predicate-result.ts';
 import { withinLimit } from '../start/time-limit.ts';
 import { absence } from './absence.ts';
-import { type ClusterView, isTarget, podsIn, viewOf } from './cluster-view.ts';
+import { isTarget, podsIn, viewOf } from './cluster-view.ts';
 import { type FetchResult, fetchUrl, type RequestOrigin } from './fetch-url.ts';
 import { missingFile } from './file-goals.ts';
 import { excerpt, explain, joined, lack, nothing, plainText, type Sentence } from './lack.ts';
@@ -33,8 +33,7 @@ export async function unmetReach(trial: Gateway, predicate: PredicateOf<'reach'>
   const origin = originOf(trial.world, from);
   if (origin === undefined) return unfitSender(trial.world, from);
   const answer = await fetchUrl(trial, to, origin, PROBE_TIMEOUT_MS);
-  const cluster = viewOf(trial.world);
-  const lacking = wrongResponse(cluster, predicate, answer);
+  const lacking = wrongResponse(trial.world, predicate, answer);
   return (
     lacking && { ...explain(lacking, explainResponse(predicate, answer)), outcome: outcomeOf(answer, predicate.status) }
   );
@@ -63,14 +62,15 @@ function pageOf(html: string): string {
 }
 
 function wrongResponse(
-  cluster: ClusterView,
+  world: World,
   { from, to, status, says = '' }: PredicateOf<'reach'>,
   answer: FetchResult,
 ): Lack | undefined {
   if (status === 0 && !answer.ok) return undefined;
   const symptom: Sentence = (words) => failureWords(words, answer);
   if (!answer.ok) {
-    const hop = serviceTrouble(cluster, to, partsOfTarget(from).namespace, answer.unresolved === undefined);
+    const [own, nowMs] = [partsOfTarget(from).namespace, wallMs(world.kernel.state, 'laptop')];
+    const hop = serviceTrouble(viewOf(world), to, own, answer.unresolved === undefined, nowMs);
     return lack(symptom, undefined, hop);
   }
   if (status === 0) return lack(symptom, (words) => words.stillAnswers(senderOf(from), answer.status));

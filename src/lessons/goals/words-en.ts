@@ -150,6 +150,7 @@ export const english = {
   noEndpoints: (service: Named) => `${The(service)} has no ready endpoints.`,
   noPort: (service: Named, port: string, ports: string) => `${The(service)} has no port ${port}, only ${ports}.`,
   forwards: (service: Named, port: string) => `${The(service)} forwards to port ${port}, but no answer comes.`,
+  justStarted: (service: Named) => `The pods of ${the(service)} have only just started.`,
   oneTooMany: (what: Named) => `${The(what)} is one too many.`,
   notAmong: (what: Named) => `${The(what)} is not yet as the goal asks.`,
   counted: (seen: number, wanted: number, kind: string, many: string) =>

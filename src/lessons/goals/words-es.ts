@@ -109,7 +109,7 @@ export const spanish: Words = {
   serverRefuses: 'El API server rechaza los cambios.',
   gone: (what) => `${El(what)} ya no existe, y tiene que quedarse.`,
   orphans: (pod) => `El pod ${pod} ya no pertenece a ningún controlador: si muere, nadie lo reemplaza.`,
-  tooMuch: (who, right) => `Ahora ${el(who)} puede hacer ${right}. Es más de lo que necesita.`,
+  tooMuch: (who, right) => `Ahora ${el(who)} tiene ${right}. Es más de lo que necesita.`,
   unsteady: 'El objetivo se cumple de momento, pero aún no has cambiado nada.',
   elsewhere: (what, namespace) =>
     `No existe ${el({ ...what, namespace: what.namespace ?? 'default' })}, solo en ${namespace}.`,
@@ -160,6 +160,7 @@ export const spanish: Words = {
   noEndpoints: (service) => `${El(service)} no tiene endpoints listos.`,
   noPort: (service, port, ports) => `${El(service)} no tiene el puerto ${port}, solo ${ports}.`,
   forwards: (service, port) => `${El(service)} reenvía al puerto ${port}, pero no llega respuesta.`,
+  justStarted: (service) => `${El(service)} lleva a pods que acaban de arrancar.`,
   oneTooMany: (what) => `Sobra ${el(what)}.`,
   notAmong: (what) => `${El(what)} aún no está como pide el objetivo.`,
   counted: (seen, wanted, kind, many) =>
@@ -169,10 +170,10 @@ export const spanish: Words = {
   moreRights: (who) => `${El(who)} tiene permisos de más.`,
   fewerRights: (who) => `${Al(who)} le faltan permisos.`,
   right: (verb, resource, namespace) =>
-    `${verb} de ${resource} ${namespace ? `en ${namespace}` : 'en todo el clúster'}`,
-  extraRight: (who, right, binding) => `${El(who)} también puede hacer ${right}, por ${el(binding)}.`,
-  hasRight: (who, right) => `${El(who)} todavía puede hacer ${right}.`,
-  lacksRight: (who, right) => `${El(who)} no puede hacer ${right}.`,
+    `el permiso ${verb} sobre ${resource} ${namespace ? `en ${namespace}` : 'en todo el clúster'}`,
+  extraRight: (who, right, binding) => `${El(who)} también tiene ${right}, por ${el(binding)}.`,
+  hasRight: (who, right) => `${El(who)} todavía tiene ${right}.`,
+  lacksRight: (who, right) => `${El(who)} no tiene ${right}.`,
   noFile: (path, host) => `No existe ${path} en ${machine(host)}.`,
   emptyFile: (path) => `El archivo ${path} está vacío.`,
   wrongAnswer: (path, seen) => `El archivo ${path} dice «${seen}», y esa no es la respuesta.`,

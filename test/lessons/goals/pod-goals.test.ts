@@ -178,3 +178,13 @@ test.each<[string, string[], string | undefined]>([
   const cluster = viewOfObjects(['namespace/default', ...objects].map(parseObject));
   expect(serviceTrouble(cluster, url, 'default')?.(english)).toBe(trouble);
 });
+
+test.each([
+  ['2027-01-01T00:00:04Z', 'The pods of the Service web have only just started.'],
+  ['2027-01-01T00:00:05Z', 'The Service web forwards to port 8080, but no answer comes.'],
+])('at %s, a request that a new pod has not answered is explained: %s', (now, trouble) => {
+  const condition = '{ type: Ready, status: "True", lastTransitionTime: "2027-01-01T00:00:00Z" }';
+  const pod = `pod/a ${WEB}, status: { conditions: [${condition}] }`;
+  const cluster = viewOfObjects(['namespace/default', service(), slice(TO_A), pod].map(parseObject));
+  expect(serviceTrouble(cluster, 'http://web/', 'default', true, Date.parse(now))?.(english)).toBe(trouble);
+});

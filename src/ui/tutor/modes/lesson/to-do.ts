@@ -105,7 +105,8 @@ export function statusOf({ comesInSeconds, detail, reason, state }: GoalView, mo
   if (state !== 'open') return '';
   if (comesInSeconds !== undefined) return `${now} ${progress.comes(comesInSeconds)}`;
   // The finding may be secret, and a reason stands above the prompt. The goal has its second line all the same.
-  return `${now} ${detail === '' || reason ? progress.open : neutralise(detail)}`;
+  if (reason) return `${now} ${progress.open}`;
+  return `${now} ${neutralise(detail) || (model.lesson?.isSecret ? progress.secret : progress.open)}`;
 }
 
 /** @returns why the learner's fix does not count, Markdown */

@@ -158,6 +158,13 @@ test.each([
   expect(statusOf({ text: '', state: 'open', detail: 'found', ...goal }, modelOf({}))).toBe(status);
 });
 
+test('a goal whose finding is secret leaves the search to the learner', () => {
+  const model = { ...modelOf({}), lesson: { ...fakeLesson, isSecret: true } };
+  expect(statusOf({ text: '', state: 'open', detail: '' }, model)).toBe(
+    'Now: Something is still wrong, and it is for you to find.',
+  );
+});
+
 test.each([
   [{}, []],
   [{ goals: [{ reason: 'Weak.' }, {}, { reason: 'Weak.' }], ...remarked('setback', 'Lost.') }, ['Weak.', 'Lost.']],

@@ -280,6 +280,7 @@ function goalOf(run: LessonPlay, id: string, language: Language): GoalView {
   // A fault that comes and goes meets a goal for a while; waiting does not repair it.
   if (!run.hasOwnChange()) return { text, state: 'open', detail: localized((words) => words.unsteady)[language] };
   const wantedUs = (lesson.goals[id]?.stableForSeconds ?? 0) * microsecondsPerSecond;
-  const leftSeconds = Math.max(0, Math.ceil((wantedUs - (prepared.world.now - goal.since)) / microsecondsPerSecond));
+  // The time may be up before the next check has confirmed the goal.
+  const leftSeconds = Math.max(1, Math.ceil((wantedUs - (prepared.world.now - goal.since)) / microsecondsPerSecond));
   return { text, state: 'holding', detail: `${leftSeconds} s` };
 }

@@ -17,6 +17,7 @@ const english = {
   /** These follow `now` where there is no finding. */
   progress: {
     open: 'The goal is not met yet.',
+    secret: 'Something is still wrong, and it is for you to find.',
     comes: (seconds: number) => `The goal should be met in ${seconds} s.`,
     holding: (time: string) => `The goal holds, and has to hold for another ${time}.`,
   },
@@ -76,6 +77,7 @@ const spanish: LessonWords = {
   now: 'Ahora:',
   progress: {
     open: 'El objetivo aún no se cumple.',
+    secret: 'Algo sigue mal, y te toca averiguar qué.',
     comes: (seconds) => `El objetivo debería cumplirse en ${seconds} s.`,
     holding: (time) => `El objetivo ya se cumple, y debe mantenerse ${time} más.`,
   },
