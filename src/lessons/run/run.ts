@@ -422,9 +422,9 @@ export class Run implements LessonPlay {
     const excuse = mayBeText ? this.#shortCuts.beforeText(this.#core.task()) : undefined;
     // The text's commands on the way to a task set it up, and may break something.
     const isBeforeTask = this.#core.state.farthest < this.#core.task().step;
-    const record = this.#moments.begin(
-      isInText && isBeforeTask && !this.hasRun(spelled) ? undefined : this.#openTask(),
-    );
+    // The learner may have typed the same command in an earlier step.
+    const isDue = !this.hasRun(spelled) || begun.due.some((piece) => begun.whole.includes(piece));
+    const record = this.#moments.begin(isInText && isBeforeTask && isDue ? undefined : this.#openTask());
     const experiments = openExperiments(this);
     this.#doubted = experiments.filter(
       ({ step }) => !this.#isDemonstrated && this.#work.skippedBy(begun, step).length > 0,

@@ -1,8 +1,8 @@
 /** The gender that Spanish texts give to the English name of a kind. */
 
-/** The lessons say "la NetworkPolicy", "la ServiceAccount", "la StorageClass" and "la ResourceQuota". */
+/** The lessons say "la NetworkPolicy", "la ServiceAccount", "la StorageClass", "la ResourceQuota" and "la release". */
 export function isFeminineKind(kind: string): boolean {
-  return /(Policy|Account|Class|Quota|Configuration)$/.test(kind);
+  return /(Policy|Account|Class|Quota|Configuration|^release)$/.test(kind);
 }
 
 /** @returns `el Deployment`, `la NetworkPolicy` */

@@ -108,13 +108,14 @@ export function chooseRepair(candidates: readonly Candidate[]): Candidate | unde
   return (last && (!restart || isReadAtStart(last.edit)) ? last : restart) ?? later.at(-1);
 }
 
-/** Of the things that one command has changed, a changed value is the most informative. An applied manifest yields to its object. */
+/** Of the things that one command has changed, a changed value is the most informative. An applied manifest yields to its object, and a new object to its release. */
 function bestOfLastCommand(candidates: readonly Candidate[]): Candidate | undefined {
   const all = candidates.filter(({ edit }) => edit.inputs === candidates.at(-1)?.edit.inputs);
   const isApplied = all.some(({ edit }) => edit.kind === 'object');
   const ofCommand = all.filter(({ edit }) => !(isApplied && edit.kind === 'file' && edit.isScratch));
   const withValues = ofCommand.filter(({ differences }) => differences.length > 0);
-  const created = ofCommand.findLast(({ edit }) => edit.after !== undefined);
+  const made = ofCommand.filter(({ edit }) => edit.after !== undefined);
+  const created = made.find(({ edit }) => edit.at.startsWith('release/')) ?? made.at(-1);
   return withValues.sort((a, b) => a.differences.length - b.differences.length)[0] ?? created ?? ofCommand.at(-1);
 }
 

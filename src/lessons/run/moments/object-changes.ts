@@ -20,9 +20,13 @@ export function changesOfRequest(state: KernelState, revision: number, api: ApiR
   const { name, namespace = 'default', ownerReferences = [] } = object.metadata;
   const at = spelledOut(`${object.kind}/${namespace}/${name}`);
   const release = /^sh\.helm\.release\.v1\.(.+)\.v\d+$/.exec(name)?.[1];
-  // The changed objects tell more about an upgrade than its command does.
-  if (release !== undefined)
-    return [(command.startsWith('helm rollback') ? action : restart)(`release/${namespace}/${release}`, command)];
+  if (release !== undefined) {
+    const target = `release/${namespace}/${release}`;
+    if (before === undefined && name.endsWith('.v1'))
+      return [{ kind: 'object', id: target, at: target, name: `release ${release}`, after: '{}' }];
+    // The changed objects tell more about an upgrade than its command does.
+    return [(command.startsWith('helm rollback') ? action : restart)(target, command)];
+  }
   if (/^(exec|attach|portforward|proxy|ephemeralcontainers)$/.test(subresource))
     return [{ ...restart(at, command), isScratch: true }];
   const isReplaced = after === undefined || isDeleting(after) || after.metadata.uid !== before?.metadata.uid;

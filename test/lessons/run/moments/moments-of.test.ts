@@ -59,6 +59,12 @@ function outcomes(
 
 test.each<[string, Partial<Problem> & { endsAt?: number }, Written[], string]>([
   ['no edit', {}, [], ''],
+  [
+    'a new release, with its objects',
+    { at: undefined },
+    [object('web', undefined, {}, 'release'), { ...object('web', undefined, {}), inputs: 0 }],
+    'you created release web',
+  ],
   ['an edit at its place, before one elsewhere', {}, [PORT, DB], 'web: port 81 → 80'],
   [
     'one elsewhere after 30 s',

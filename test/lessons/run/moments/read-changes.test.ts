@@ -46,6 +46,7 @@ test.each<[method: string, object: string, line: string, change: string | undefi
   ['PUT', 'configmap/a data: { k: new }', 'kubeadm init phase x', 'action at configmap/default/a: kubeadm init phase'],
   ['PUT', 'event/e', '', undefined],
   ['DELETE', 'configmap/none', '', undefined],
+  ['PUT', 'secret/sh.helm.release.v1.shop.v1', 'helm install shop', 'object at release/default/shop: release shop'],
   ['PUT', RELEASE, 'helm rollback shop', 'action at release/default/shop: helm rollback shop'],
   ['PUT', RELEASE, 'helm -n a upgrade shop chart', 'restart at release/default/shop: helm upgrade shop'],
   ['POST', 'pod/bare', 'k exec -- rm a', 'scratch restart at pod/default/bare: kubectl exec', '/exec'],
