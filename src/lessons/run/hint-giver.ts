@@ -81,9 +81,10 @@ export class HintGiver {
 
   #hasSuspects(): boolean {
     const { lesson, state } = this.#core.play;
-    return (
-      stuckGoals(lesson, state).length > 0 &&
-      suspectsAmong(lesson, state, this.#core.activity.changingCommands()).length > 0
-    );
+    if (stuckGoals(lesson, state).length === 0) return false;
+    const suspects = suspectsAmong(lesson, state, this.#core.activity.changingCommands());
+    const inHand = this.#core.taskInHand();
+    // The search is slow and the work on an earlier task is seldom the cause, so that work waits until no other hint is left.
+    return suspects.some(({ task = inHand }) => task === inHand) || (suspects.length > 0 && !this.#comingHint());
   }
 }
