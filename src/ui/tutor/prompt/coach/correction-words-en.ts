@@ -180,7 +180,7 @@ export const correctionsEnglish = {
       `\`-A\` does not go with a name. Leave out the name, or say its namespace with ${flag}.`,
     readOnly: 'That path is mounted read-only, so nothing can be written there.',
     noHost:
-      'That name did not resolve. Check its spelling; `kubectl get services -A` shows the names that pods can use.',
+      'That name did not resolve. `kubectl get services -A` lists the Services that exist, with their namespaces.',
     refused: 'The connection failed: nothing accepts it at that address and port. Check both, and what is behind them.',
     timeout: 'No answer came in time: the request was dropped on its way, or what it waits for is not ready.',
     httpError: 'The server was reached, and answered with an error. Check the path of the URL.',

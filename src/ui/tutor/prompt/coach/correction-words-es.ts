@@ -173,8 +173,7 @@ export const correctionsSpanish: typeof correctionsEnglish = {
   failures: {
     nameEverywhere: (flag) => `\`-A\` no va con un nombre. Quita el nombre, o indica su namespace con ${flag}.`,
     readOnly: 'Esa ruta está montada como solo lectura, así que ahí no se puede escribir.',
-    noHost:
-      'Ese nombre no se resolvió. Revisa cómo se escribe; `kubectl get services -A` muestra los que sirven en los pods.',
+    noHost: 'Ese nombre no se resolvió. `kubectl get services -A` lista los Services que existen, con su namespace.',
     refused: 'La conexión falló: nada la acepta en esa dirección y ese puerto. Revisa los dos, y lo que hay detrás.',
     timeout: 'No llegó respuesta a tiempo: la petición se descartó por el camino, o lo que espera no está listo.',
     httpError: 'El servidor recibió la petición y respondió con un error. Revisa la ruta de la URL.',

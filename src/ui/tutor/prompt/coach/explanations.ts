@@ -70,7 +70,8 @@ const states: Patterns<'states'> = [
   ['Evicted', /\bEvicted\b/],
   ['Error', /\d\/\d+ +Error\b|^ +Reason: +Error$/m],
   ['Init', /\bInit:\d|\bPodInitializing\b/],
-  ['Pending', /\d\/\d+ +Pending\b|^Status: +Pending$/m],
+  // `describe` also says Pending of a pod whose container waits, and that container's reason tells more.
+  ['Pending', /\d\/\d+ +Pending\b|^Status: +Pending$(?![\s\S]*^ +State: +Waiting$)/m],
   ['ContainerCreating', /\bContainerCreating\b/],
   ['Terminating', /\d\/\d+ +Terminating\b/],
   ['Completed', /\d\/\d+ +Completed\b/],

@@ -163,6 +163,8 @@ test('states are found in their column, and a healthy pod has none', () => {
   expect(ids('a   0/1   Running   0   5s\nb   0/1   ErrImagePull   0   5s')).toEqual(['ImagePullBackOff', 'Running']);
   expect(ids('a   0/1   Running   2 (14s ago)   17s')).toEqual(['justRestarted']);
   expect(ids('a   2/2   Running   0   5s\nError from server: Pending')).toEqual([]);
+  expect(ids('Status:  Pending\nNode:  <none>')).toEqual(['Pending']);
+  expect(ids('Status:  Pending\n  State:  Waiting\n    Reason:  ImagePullBackOff')).toEqual(['ImagePullBackOff']);
 });
 
 test('etcdctl without certificates, and ssh, say what a real node needs', () => {

@@ -14,7 +14,7 @@ export const takenName: Comparison = (call, evidence) => {
     return { words: rewritten(call, { path: 'apply' }), reason: corrections.createsOnce };
   const [kind, name = '', namespace] = [createdKind(call), createdName(call), namespaceOf(call, evidence)];
   const object = kind && cluster.named(`${kind.plural}/${namespace}/${name}`);
-  if (!kind || !object || flagNamed(call, 'dry-run')) return undefined;
+  if (!kind || !object || flagNamed(call, 'dry-run') || isJustCreated(name, evidence)) return undefined;
   const exists = corrections.exists(kind.kind, code(name));
   if (kind.singular === 'namespace') return { reason: `${exists} ${corrections.useIt}` };
   const wanted = kind.namespaced ? namespacesWanted(kind, name, evidence) : [];
@@ -35,6 +35,13 @@ export const takenName: Comparison = (call, evidence) => {
     first: { line: lineOn('delete', kind.singular, name, call), sentence: corrections.deleteFirst },
   };
 };
+
+/** The object exists because of this very line, in which another command has failed. */
+function isJustCreated(name: string, { output }: Evidence): boolean {
+  return (
+    !output.includes('already exists') && ['created', 'exposed'].some((done) => output.includes(`/${name} ${done}`))
+  );
+}
 
 /** @returns the call's number of replicas, if it asks for the same image as the Deployment has, and for another number */
 function otherReplicas(call: Call, deployment: unknown): string | undefined {

@@ -162,6 +162,7 @@ describe.each<[string, Comparison, Row[]]>([
         (line): Row => [line, ''],
       ),
       ['run menu', 'first kubectl delete pod menu', exists, 'already exists'],
+      ['run menu', '', '', 'pods "menu" not found\npod/menu created'],
       ['expose pod api', 'first kubectl delete service api', editable('Service', 'api')],
       ['create ns staging', '', `${said.exists('Namespace', '`staging`')} ${said.useIt}`],
       ['run menu', 'first kubectl delete pod menu', exists, solvedBy('kubectl get pods', 'kubectl run menu')],
