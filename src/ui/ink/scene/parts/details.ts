@@ -1,5 +1,6 @@
 /** A detail of a thing in one row: a label, a value, a probe, a gauge. */
 
+import { machineWordsIn } from '../../../pictures/facts/machines/words.ts';
 import { objectWordsIn } from '../../../pictures/facts/objects/words.ts';
 import { type Bars, type Detail, type DetailKind, isTrouble, type Thing } from '../../../pictures/facts/thing.ts';
 import { hasTrouble, isPicked, textOfDetail } from '../../../pictures/scene/detail-text.ts';
@@ -17,8 +18,6 @@ const figureWidth = 5;
 const barLevels = '▁▂▃▄▅▆▇█';
 /** `180%` */
 const loadWidth = 4;
-/** Long gauges begin in one column, after `cpu` as after `memory`. */
-const nameWidth = 6;
 /** No detail is wider, so that one long value does not cost a picture all of its details. */
 const widestDetail = 48;
 
@@ -60,17 +59,19 @@ export function detailOf(detail: Detail, brush: Brush, widest = widestDetail): P
       ? [...first, ...worded, ...bare]
       : worded.flatMap((each, at) => [each, bare[at]]);
   return firstThatFits(
-    [gaugeWithLegend(detail), ...order].filter((form) => form !== undefined),
+    [gaugeWithLegend(detail, brush), ...order].filter((form) => form !== undefined),
     widest,
   );
 }
 
 /** `cpu    █▒▒▒░░░░  █ used 0.03   ▒ reserved 1.6    ░ free 2.4` */
-function gaugeWithLegend(detail: Detail): Phrase | undefined {
+function gaugeWithLegend(detail: Detail, { scene }: Brush): Phrase | undefined {
   const { legend, name, share } = detail;
   if (!legend || share === undefined) return undefined;
   const key = (sign: Phrase, part: typeof legend.used) =>
     separated([sign, [span(part.name, 'dim')], padded([span(part.value)], figureWidth)]);
+  // Long gauges begin in one column, after `cpu` as after `memory`.
+  const nameWidth = machineWordsIn[scene.language].resources.memory.length;
   const gauge = separated([padded([span(name)], nameWidth), gaugeOf(share, detail, longGaugeWidth)]);
   const keys = [
     key([span('█', 'info')], legend.used),

@@ -137,7 +137,13 @@ function loadsOf(machines: Machines, node: Node | undefined): Detail[] {
     const textOf = name === 'cpu' ? cpuText : memoryText;
     const value = words.shareOf(textOf(requested), textOf(size));
     const shareOf = (amount: number) => Math.min(1, amount / (size || 1));
-    const load: Detail = { kind: 'resource', name, value, word: words.reserved, share: shareOf(requested) };
+    const load: Detail = {
+      kind: 'resource',
+      name: words.resources[name],
+      value,
+      word: words.reserved,
+      share: shareOf(requested),
+    };
     if (!usage) return load;
     const legend = {
       used: { name: words.used, value: textOf(Math.ceil(usage[name] / 10) * 10) },

@@ -70,7 +70,7 @@ const es: ObjectWords = {
   lines: (count) => `(${count} líneas)`,
   defaultValues: 'valores por defecto',
   notUsed: 'ningún pod lo usa',
-  kept: 'guardado',
+  kept: 'conservado',
   outdated: 'copia vieja en uso',
   old: 'copia vieja',
   current: 'al día',

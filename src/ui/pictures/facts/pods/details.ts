@@ -101,9 +101,9 @@ function containersOf({ language, world }: Subject, pod: Pod): Detail[] {
     const status = statusesOf(pod).find(({ name }) => name === container.name);
     const restarts = status?.restartCount ? podWords[language].restarts(status.restartCount) : '';
     const word = [role, restarts].filter(Boolean).join(', ') || undefined;
-    const isRunning = running.includes(container.name);
-    const isReplaced = !isRunning && status?.state?.running !== undefined && hasNewImage(pod, container);
-    return { ...containerOf(container), word, health: isReplaced ? 'working' : healthOfContainer(status, isRunning) };
+    const mayEnd = role === 'init' || hasNewImage(pod, container) || (pod.spec.restartPolicy ?? 'Always') !== 'Always';
+    const health = healthOfContainer(status, running.includes(container.name), mayEnd);
+    return { ...containerOf(container), word, health };
   };
   const first = (pod.spec.initContainers ?? []).map((each) => detailOf(each, each.restartPolicy ? 'sidecar' : 'init'));
   const main = pod.spec.containers.map((each) => detailOf(each, ''));
@@ -111,11 +111,12 @@ function containersOf({ language, world }: Subject, pod: Pod): Detail[] {
   return (isHeldUp ? [...first, ...main] : [...main, ...first]).slice(0, mostOfKind);
 }
 
-function healthOfContainer(status: ContainerStatus | undefined, isRunning: boolean): Health {
+/** @param mayEnd  its end is no fault, unless the kubelet then reports an error */
+function healthOfContainer(status: ContainerStatus | undefined, isRunning: boolean, mayEnd: boolean): Health {
   const { running, terminated, waiting } = status?.state ?? {};
   if (isRunning) return status?.ready ? 'good' : 'working';
   if (terminated) return terminated.exitCode === 0 ? 'off' : 'broken';
-  return running || /BackOff|Err|Invalid/.test(waiting?.reason ?? '') ? 'broken' : 'working';
+  return (running && !mayEnd) || /BackOff|Err|Invalid/.test(waiting?.reason ?? '') ? 'broken' : 'working';
 }
 
 function labelsOf(subject: Subject, { metadata }: Pod): Detail[] {
