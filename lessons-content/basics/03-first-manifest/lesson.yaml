@@ -8,7 +8,7 @@ concepts: [manifest, YAML, Pod]
 skills: [manifests]
 certs: [KCNA/core-concepts, CKAD/images, CKAD/debugging]
 teaches:
-  commands: [kubectl apply, kubectl explain, kubectl -o, nano]
+  commands: [kubectl apply, kubectl explain, kubectl -o, --dry-run=client -o yaml, nano]
   terms: [manifest]
 needs:
   commands: [kubectl get, kubectl run, kubectl describe, kubectl delete]

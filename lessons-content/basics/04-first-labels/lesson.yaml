@@ -8,7 +8,7 @@ concepts: [labels, selector]
 skills: [labels]
 certs: [KCNA/core-concepts, CKAD/cli-monitoring]
 teaches:
-  commands: [kubectl get pods --show-labels, kubectl -l, kubectl label]
+  commands: [kubectl get pods --show-labels, kubectl -l, kubectl get pods -l, kubectl label]
   terms: [label, selector]
 needs:
   commands: [kubectl get, kubectl delete, kubectl apply, nano]

@@ -8,7 +8,7 @@ concepts: [namespace, DNS]
 skills: [namespaces]
 certs: [KCNA/core-concepts, KCNA/administration, CKAD/services]
 teaches:
-  commands: [kubectl -n, kubectl -A, kubectl create namespace]
+  commands: [kubectl -n, kubectl -A, kubectl get pods -n, kubectl get pods -A, kubectl create namespace]
   terms: [namespace]
 needs:
   commands: [kubectl get, kubectl create, kubectl apply, kubectl exec, kubectl delete, nano, kubectl -l]

@@ -72,10 +72,16 @@ export function endTextsOf(lesson: Lesson, language: Language, facts: EndFacts, 
   return { shown: [inBold(keep), ...remarks, brief, commands, route], more: [rest, ...later, recheck, report] };
 }
 
-/** `kubectl rollout` is left out beside `kubectl rollout undo`, which says more. */
+/** `kubectl rollout` is left out beside `kubectl rollout undo`, and `kubectl -l` beside `kubectl get pods -l`, which say more. */
 function listedCommands(taught: readonly string[], language: Language): string[] {
   const known = taught.filter((command) => Object.hasOwn(commandWords[language], command));
-  return known.filter((command) => !known.some((other) => other.startsWith(`${command} `)));
+  const isFiner = (other: string, command: string) =>
+    other.startsWith(`${command} `) || (other !== command && other.split(' ').includes(flagOf(command) ?? ''));
+  return known.filter((command) => !known.some((other) => isFiner(other, command)));
+}
+
+function flagOf(command: string): string | undefined {
+  return /^kubectl (-\w)$/.exec(command)?.[1];
 }
 
 function inBold(markdown: string): string {

@@ -66,6 +66,12 @@ test.each([
   expect(view().stepIndex).toBe(0);
 });
 
+test('a bare flag is left out beside a command that has it', async () => {
+  const commands = teaching('kubectl -l', 'kubectl -n', 'kubectl get pods -l');
+  const { view } = await finished('Built.', { mode: 'learn', ...commands });
+  expect(view().text.match(/`.*`/g)).toEqual(['`kubectl -n`', '`kubectl get pods -l`']);
+});
+
 test('a command is left out beside one of its subcommands', async () => {
   const { view } = await finished('Built.', { mode: 'learn', ...teaching('kubectl set', 'kubectl set image', 'ssh') });
   expect(view().text.match(/`.*`/g)).toEqual(['`kubectl set image`', '`ssh`']);
