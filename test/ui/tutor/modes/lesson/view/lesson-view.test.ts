@@ -188,7 +188,7 @@ describe('a goal', () => {
     [{ reason: 'weak', expectedAt: nowUs + 0.5 * SECOND }, {}, { state: 'open', detail: 'found', comesInSeconds: 1 }],
     [{ expectedAt: nowUs }, {}, { state: 'open', detail: 'found' }],
     [held, {}, { state: 'holding', detail: '8 s' }],
-    [{ since: nowUs - 20 * SECOND }, {}, { state: 'holding', detail: '0 s' }],
+    [{ since: nowUs - 20 * SECOND }, {}, { state: 'holding', detail: '1 s' }],
     [{ ...held, met: true }, {}, { state: 'met', detail: '' }],
     [{ ...held, met: true }, { shortCut: both('No.') }, { state: 'open', detail: 'found' }],
     [{ ...held, met: true, wasOpen: false }, {}, { state: 'kept', detail: '' }],
