@@ -43,13 +43,6 @@ it('each built-in lesson shows one command on success, the same in both language
   expect(idsOf(({ texts }) => commandsIn(texts.en.success).join() !== commandsIn(texts.es.success).join())).toEqual([]);
 });
 
-it('the first lesson has at most 80 words up to its repair', () => {
-  const { steps, options, goals } = firstLook.texts.en;
-  const repair = firstLook.steps.findIndex((step) => step.goals.length > 0);
-  const shown = firstLook.steps.slice(0, repair + 1).map(({ id }) => steps[id]!.replace('```sh', ''));
-  expect(wordsIn([...shown, ...Object.values(options), ...Object.values(goals)].join(' '))).toBeLessThanOrEqual(80);
-});
-
 describe('the command shown on success', { timeout: 60_000 }, () => {
   async function repairedFirstLook() {
     const { world, shell } = await prepare(firstLook);

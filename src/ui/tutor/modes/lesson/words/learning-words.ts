@@ -35,7 +35,7 @@ const english = {
     after: {
       experiment: 'You are back in the lesson. `undo` brings your experiment back.',
       skipping: 'The lesson has done the part that you skipped, because the next steps build on it.',
-      solution: "The next steps build on the lesson's own solution. `undo` brings yours back.",
+      solution: "You solved it. The next steps build on the lesson's own solution; `undo` brings yours back.",
     },
     copies: (files: string) => `Your version is in ${files}.`,
   },
@@ -146,7 +146,8 @@ const spanish: LearningWords = {
     after: {
       experiment: 'Volviste a la lección. Con `deshacer` recuperas tu experimento.',
       skipping: 'La lección hizo la parte que te saltaste, porque los pasos siguientes la necesitan.',
-      solution: 'Los pasos siguientes parten de la solución de la lección. Con `deshacer` recuperas la tuya.',
+      solution:
+        'Lo hiciste bien. Los pasos siguientes parten de la solución de la lección; con `deshacer` recuperas la tuya.',
     },
     copies: (files) => `Tu versión queda en ${files}.`,
   },
