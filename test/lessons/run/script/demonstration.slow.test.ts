@@ -117,3 +117,17 @@ test('in first-probes, visits to the website fail only in the rollout without a 
   const visits = (await play(run, ['kubectl logs customer'])).trim().split('\n');
   expect(visits.map((line) => (line === 'Cafe Luna' ? '■' : '✗')).join('')).toMatch(/^✗*■+✗{5,10}■+$/);
 });
+
+test('in first-gateway, a misplaced label and an early deletion each bring a hint at once', VARIATION, async () => {
+  const lesson = lessons.find(({ id }) => id === 'first-gateway')!;
+  const task = lesson.steps.findIndex(({ id }) => id === 'move');
+  const { run } = await playSteps(lesson, task, 15);
+  run.next();
+  const remarksAfter = async (line: string) => {
+    await play(run, [line]);
+    await run.observe();
+    return run.state.remarks;
+  };
+  expect(await remarksAfter('kubectl label httproute cakes -n bakery door=open')).toEqual(['misplaced']);
+  expect(await remarksAfter('kubectl delete ingress cakes -n bakery')).toContain('early');
+});
