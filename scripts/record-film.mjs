@@ -17,10 +17,10 @@ const PAUSE_MS = 80;
 const PATIENCE_MS = 60_000;
 /** While the cluster works, the film takes a screen this often, and plays them twice as fast. */
 const WATCH_EVERY_MS = 800;
-/** What the tutor offers for Enter before a wait, and during it. */
+/** What the tutor offers for Enter before a wait, during it, and at the end of a step. */
 const OFFERS = {
-  en: { watch: 'watch what happens', skip: 'skip the wait' },
-  es: { watch: 'ver qué pasa', skip: 'saltar la espera' },
+  en: { watch: 'watch what happens', skip: 'skip the wait', next: 'next step' },
+  es: { watch: 'ver qué pasa', skip: 'saltar la espera', next: 'paso siguiente' },
 };
 const CAPTIONS = {
   en: {
@@ -47,7 +47,8 @@ async function playLesson({ caption, show, watch, sees, type, enter }, language,
     await sees(`Enter ▸ ${command}`);
     await enter();
     await enter();
-    await sees(`✓ ${command}`);
+    await sees(`$ ${command}`);
+    await sees(`Enter ▸ ${offers.next}`);
   };
 
   const watchOffered = async () => {
