@@ -27,7 +27,11 @@ const ROWS: readonly Row[] = [
     status: 500,
     causes: [
       'claim-class',
+      'corefile-typo',
       'dns-policy',
+      'dns-rights',
+      'dns-scaled-to-zero',
+      'dns-selector',
       'host-alias',
       'password-half-changed',
       'policy-dns',
@@ -53,7 +57,6 @@ const ROWS: readonly Row[] = [
     causes: [
       'claim-missing',
       'dead-webhook',
-      'dns-rights',
       'dns-zone',
       'init-waits',
       'kubelet-server',
@@ -96,7 +99,7 @@ const ROWS: readonly Row[] = [
   {
     kind: 'no-answer',
     journey: LIST,
-    causes: ['dns-scaled-to-zero', 'policy-label', 'proxy-gone', 'scaled-to-zero', 'service-port', 'service-selector'],
+    causes: ['policy-label', 'proxy-gone', 'scaled-to-zero', 'service-port', 'service-selector'],
   },
   {
     kind: 'not-found',
@@ -125,19 +128,17 @@ const ROWS: readonly Row[] = [
       'scheduler-flag',
     ],
   },
-  { kind: 'sometimes', journey: HOME, causes: ['foreign-pods'] },
+  { kind: 'sometimes', journey: HOME, causes: ['foreign-pods', 'ip-forward'] },
   { kind: 'sometimes', journey: HOME, status: 503, causes: ['route-canary'] },
-  { kind: 'sometimes', journey: LIST, causes: ['firewall', 'ip-forward'] },
+  { kind: 'sometimes', journey: LIST, causes: ['firewall'] },
   { kind: 'sometimes', journey: LIST, status: 500, causes: ['cluster-dns', 'cluster-domain'] },
   {
     kind: 'timeout',
     journey: LIST,
     status: 504,
     causes: [
-      'corefile-typo',
       'account-deleted',
       'configmap-deleted',
-      'dns-selector',
       'cpu-request',
       'host-path',
       'image-tag',
