@@ -65,7 +65,7 @@ test('an unfinished sequence continues at its task, with its cluster', async () 
     rmSync(home, { recursive: true });
   });
   await app.settled();
-  await app.sees('Lunch rush');
+  await app.sees('At lunchtime');
   expect(app.tutor.run?.arrival).toBe('back');
   await app.run('kubectl get configmap mine -o name');
   await app.sees('configmap/mine');

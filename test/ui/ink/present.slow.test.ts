@@ -168,7 +168,9 @@ describe('a talk', () => {
     talk.press(right);
     expect(talk.screen()).toMatch(/nobody asked for pods *\n.*░ +3/);
     talk.press(' ');
-    await talk.sees(/have no pods\?[\s\S]*Deployment web.*wants 0[\s\S]*✓ nobody asked for pods[\s\S]*3 of 8 were right/);
+    await talk.sees(
+      /have no pods\?[\s\S]*Deployment web.*wants 0[\s\S]*✓ nobody asked for pods[\s\S]*3 of 8 were right/,
+    );
   });
 
   test('after improvising, the forward key brings back the cluster and the page', async () => {

@@ -107,7 +107,7 @@ inBrowser('a lesson is solved with taps alone, and cause and effect share the sc
   await expectInSight('.remarks');
   await learner.taps('Ejecutar: kubectl scale');
   await learner.sees('✓ Resuelto');
-  await learner.sees('replicas 0 → 3');
+  await learner.sees('réplicas 0 → 3');
   await expectInSight('.reading', '.sc-scene', '.goals', '.output', '.prompt', '.work > .buttons');
   await learner.chooses('Mapa');
   await learner.sees('ReplicaSet');

@@ -49,6 +49,6 @@ inBrowser('on a low phone, a verdict below another remark takes no room from a l
   await learner.sees('Un enlace abrió este paso');
   const before = await words.boundingBox();
   await learner.page.locator('.option').first().tap();
-  await learner.sees('Esperabas:');
+  await learner.sees('Elegiste:');
   expect(await words.boundingBox()).toEqual(before);
 });

@@ -162,7 +162,8 @@ const spanish: SlowlyWords = {
   phase: (who, what, phase) => `${who} marca ${what} como ${phase}.`,
   choice: (node, pod) => `${node} para ${pod}`,
   bound: (choices) => `El scheduler elige ${choices}.`,
-  placed: (what, count) => `El control plane crea ${what} y ${plural(count, 'le', 'les')} asigna un nodo.`,
+  placed: (what, count) =>
+    `El control plane crea ${what} y ${plural(count, 'le asigna un nodo', 'asigna un nodo a cada uno')}.`,
   binds: (who, what, nodes) => `${who} asigna ${what} a ${nodes}.`,
   ran: (who, command) => `${who} ejecuta ${command}.`,
   pulling: (who, images, actors) => `${who} ${plural(actors, 'tiene', 'tienen')} que descargar primero ${images}.`,

@@ -9,10 +9,7 @@ import type { ProgramView } from '../../cluster/parts-view.ts';
 
 /** A lesson at one of its steps, as far as its pictures depend on it. */
 export interface Focus {
-  readonly lesson: Pick<
-    Lesson,
-    'demo' | 'namespace' | 'goals' | 'mode' | 'picture' | 'requests' | 'track'
-  >;
+  readonly lesson: Pick<Lesson, 'demo' | 'namespace' | 'goals' | 'mode' | 'picture' | 'requests' | 'track'>;
   /** A learner of the first steps knows no component yet, and gets a replay as an outline. */
   readonly isFirstStep?: boolean;
   /** The lesson's own picture, which that of a step replaces. */

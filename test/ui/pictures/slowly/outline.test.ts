@@ -37,7 +37,7 @@ test('the outline of scaling up has four hops, and names no component', () => {
   ]);
   expect(sentencesOf(scaling, 'es')).toEqual([
     'Pides al control plane que escale el Deployment web.',
-    'El control plane crea 3 pods y les asigna un nodo.',
+    'El control plane crea 3 pods y asigna un nodo a cada uno.',
     'Los nodos arrancan 3 pods.',
     'El Service web ya envía peticiones a 3 pods.',
   ]);
