@@ -21,6 +21,7 @@ world:
       cafe/till:1.0: { listens: [80], readyAfter: 2s, stopsAfter: 3s, size: 5M, logs: [keeping sales in /data] }
   files: [till.yaml, tills.yaml]
 picture: [statefulset/till, volumes]
+controls: []
 steps:
   - { id: open, creates: [statefulset/till] }
   - { id: order }

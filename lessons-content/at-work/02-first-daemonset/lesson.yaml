@@ -29,6 +29,7 @@ world:
     - { at: 2s, run: "ssh cp-1 kubeadm token create --ttl 0 --print-join-command | ssh node-3 'cat > /root/join-command'" }
     - { at: 5s, run: "kubectl apply -f web.yaml; kubectl rollout status deployment/web" }
 picture: [daemonset/monitor, deployment/web, nodes]
+controls: []
 steps:
   - { id: see, creates: [daemonset/monitor] }
   - { id: count }

@@ -25,6 +25,7 @@ world:
   breaks:
     - { at: 0s, run: "echo '192.168.56.240 cafe.example cakes.example' >> /etc/hosts; kubectl label namespace default door=open" }
 picture: [pod/visitor, ingress/web, service/web]
+controls: []
 steps:
   - { id: see }
   - { id: roles, picture: [pod/visitor, ingress/web, gateway/door, httproute/web, service/web] }

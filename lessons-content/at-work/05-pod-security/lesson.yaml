@@ -20,6 +20,7 @@ world:
       cafe/menu:1.0: { user: 1000, listens: [5000], logs: [listening on port 5000], http: { /: "espresso, tea, cake\n" } }
   manifests: [menu.yaml, web.yaml, toolbox.yaml]
 picture: [namespace/default, security]
+controls: []
 steps:
   - { id: see, picture: [namespace/default] }
   - { id: levels, picture: [namespace/default, security] }

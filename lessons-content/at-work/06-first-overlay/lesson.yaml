@@ -25,6 +25,7 @@ world:
     - { at: 0s, run: "mkdir base staging prod && for folder in base staging prod; do mv $folder.yaml $folder/kustomization.yaml; done && mv menu.yaml base && mv pods.yaml prod" }
     - { at: 0s, run: "kubectl create namespace staging && kubectl create namespace prod" }
 picture: [file/base/kustomization.yaml]
+controls: []
 steps:
   - { id: base }
   - { id: overlay, picture: [file/base/kustomization.yaml, file/staging/kustomization.yaml] }

@@ -18,6 +18,7 @@ world:
   manifests: [pods.yaml]
   files: [crash.sh]
 picture: [nodes, pod/web, containers]
+controls: []
 steps:
   - { id: kubelet }
   - { id: describe }

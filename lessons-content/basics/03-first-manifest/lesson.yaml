@@ -17,6 +17,7 @@ world:
   cluster: single
   files: [cache.yaml, menu.yaml]
 picture: [file/cache.yaml, pod/cache, containers]
+controls: []
 steps:
   - { id: read }
   - { id: apply }

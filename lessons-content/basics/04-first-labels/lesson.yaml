@@ -17,6 +17,7 @@ world:
   cluster: single
   manifests: [pods.yaml, menu.yaml]
 picture: [labels]
+controls: []
 steps:
   - { id: labels }
   - { id: select }

@@ -22,6 +22,7 @@ world:
   manifests: [cafe.yaml]
   files: [tidy.sh]
 picture: [pod/client, service/menu, addresses]
+controls: []
 steps:
   - { id: see }
   - { id: call }

@@ -21,6 +21,7 @@ world:
   manifests: [menu.yaml, board.yaml]
   files: [recreate.sh, rename.sh]
 picture: [dns, service/menu, addresses]
+controls: []
 steps:
   - { id: name }
   - { id: board, picture: [env/board/MENU_URL, addresses] }

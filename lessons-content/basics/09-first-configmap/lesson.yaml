@@ -18,6 +18,7 @@ world:
   manifests: [cafe.yaml, web.yaml]
   files: [tuesday.sh, wednesday.sh]
 picture: [configmap/hours, deployment/door]
+controls: []
 steps:
   - { id: see }
   - id: create

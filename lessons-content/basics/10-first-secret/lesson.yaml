@@ -18,6 +18,7 @@ world:
   manifests: [wifi.yaml, till.yaml, db.yaml]
   files: [new-wifi.sh]
 picture: [secret/wifi, deployment/till]
+controls: []
 steps:
   - { id: see, ask: { options: [key, anybody, nobody], answer: anybody, observeAt: decode, shownBy: [moonlight] } }
   - { id: decode }

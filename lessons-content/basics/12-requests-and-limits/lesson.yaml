@@ -24,6 +24,7 @@ world:
   manifests: [menu.yaml, web.yaml]
   files: [photos.yaml]
 picture: [deployment/menu, deployment/web, nodes, resources]
+controls: []
 steps:
   - { id: see }
   - { id: top }

@@ -24,6 +24,7 @@ world:
   files: [invoices.yaml]
   settle: 40s
 picture: [job/backup]
+controls: []
 steps:
   - { id: see }
   - id: create

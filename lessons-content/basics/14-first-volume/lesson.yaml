@@ -25,6 +25,7 @@ world:
   breaks:
     - { at: 1s, run: "kubectl exec deployment/photos -- touch /photos/latte.jpg /photos/terrace.jpg" }
 picture: [deployment/photos, pvc/photos]
+controls: []
 steps:
   - { id: see }
   - { id: ask }

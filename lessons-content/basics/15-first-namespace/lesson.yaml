@@ -22,6 +22,7 @@ world:
   manifests: [web.yaml, cafe.yaml]
   files: [menu.yaml]
 picture: [deployment/web, deployment/kube-system/coredns]
+controls: []
 steps:
   - { id: see }
   - { id: other }

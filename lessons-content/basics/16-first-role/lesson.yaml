@@ -18,6 +18,7 @@ world:
   manifests: [cafe.yaml]
   files: [pod-reader.yaml]
 picture: [access/board/list/pods]
+controls: []
 steps:
   - { id: who }
   - { id: role }

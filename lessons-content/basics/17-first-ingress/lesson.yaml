@@ -26,6 +26,7 @@ world:
   breaks:
     - { at: 0s, run: "echo '192.168.56.240 cafe.example menu.cafe.example' >> /etc/hosts" }
 picture: [laptop, ingress/menu, service/menu, service/wine]
+controls: []
 steps:
   - { id: see }
   - { id: controller }

@@ -23,6 +23,7 @@ world:
   manifests: [cafe.yaml, safe-policy.yaml]
   files: [new-till.sh, till.yaml]
 picture: [pod/guest, service/orders, labels]
+controls: []
 steps:
   - { id: open }
   - id: see

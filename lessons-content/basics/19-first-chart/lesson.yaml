@@ -19,6 +19,7 @@ world:
   breaks:
     - { at: 0s, run: "mkdir -p site/templates && mv Chart.yaml values.yaml site && mv deployment.yaml service.yaml site/templates && helm install menu ./site --set text=espresso" }
 picture: [release/menu]
+controls: []
 steps:
   - { id: chart }
   - { id: release, picture: [pod/client, service/menu, release/menu] }

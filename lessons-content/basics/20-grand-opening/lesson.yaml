@@ -33,6 +33,7 @@ world:
     - { at: 0s, run: "kubectl create secret generic wifi --from-literal=password=moonlight" }
     - { at: 0s, run: "echo '192.168.56.240 cafe.example menu.cafe.example book.cafe.example' >> /etc/hosts" }
 picture: [laptop, ingress/shop/booking, service/shop/booking, deployment/shop/booking, configmap/shop/booking, secret/shop/booking, namespace/shop]
+controls: []
 steps:
   - { id: brief }
   - { id: tools }

@@ -22,6 +22,7 @@ world:
 picture: [nodes, service/web, deployment/web]
 requests: visitor
 marks: { at: deployment/web, en: scaled to 0 replicas, es: escalado a 0 réplicas }
+controls: []
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: suspect, ask: { options: [nodes, wanted, crashed], answer: wanted, evidence: ["0/0", "replicas: 0", "0 desired"] } }
