@@ -30,8 +30,8 @@ describe.each([
     const [title = '', ...sections] = read(`lessons-content/basics/06-rolling-update/${language}.md`).split(/^## /m);
     const steps = sections.filter((section) => /^(see|update|crash|broken)\n/.test(section));
     expect(steps).toHaveLength(4);
-    // The ids of steps and options are not shown.
-    const texts = steps.map((step) => step.replace(/^.*\n/, '').replace(/^- \S+|^```.*/gm, ''));
+    // The ids of steps and options are not shown, and a `sleep` is shown as a wait.
+    const texts = steps.map((step) => step.replace(/^.*\n/, '').replace(/^- \S+|^```.*|sleep \d+/gm, ''));
     const shown = new Set(wordsOf(film).split(' '));
     const words = wordsOf([title.split('\n')[0], ...texts].join(' ')).split(' ');
     expect(words.filter((word) => !shown.has(word))).toEqual([]);

@@ -121,7 +121,11 @@ test.each<[Sentence, string, string]>([
     'No pod in the namespace shop has the labels a=1,b=2.',
     'Ningún pod en el namespace shop tiene las etiquetas a=1,b=2.',
   ],
-  [(words) => words.right('get', 'pods', ''), 'get pods in the whole cluster', 'get de pods en todo el clúster'],
+  [
+    (words) => words.right('get', 'pods', ''),
+    'get pods in the whole cluster',
+    'el permiso get sobre pods en todo el clúster',
+  ],
   [(words) => words.noFile('/a', 'cp-1'), 'There is no /a on cp-1.', 'No existe /a en cp-1.'],
   [(words) => words.noFile('/a', 'laptop'), 'There is no /a on your laptop.', 'No existe /a en tu laptop.'],
   [(words) => words.notInFile('f', pod), 'The file f describes no pod a.', 'El archivo f no describe el pod a.'],
