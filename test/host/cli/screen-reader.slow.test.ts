@@ -70,8 +70,8 @@ async function listen(lessonId?: string, language: Language = 'en', speed = 20, 
 }
 
 function expectClean(said: string): void {
-  // The first lesson names a sign of the picture.
-  expect(said.replace('each ✗ is', '')).not.toMatch(/`|\*\*|(?<!\.)\.\.(?!\.)|[│─▌▸○◐◕□⊘✓✗◆★]/);
+  // The first lesson names the signs of the picture.
+  expect(said.replace(/each ✗ is|is a ◐/g, '')).not.toMatch(/`|\*\*|(?<!\.)\.\.(?!\.)|[│─▌▸○◐◕□⊘✓✗◆★]/);
 }
 
 const countOf = (said: string, text: string) => said.split(text).length - 1;

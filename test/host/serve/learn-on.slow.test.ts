@@ -79,7 +79,7 @@ describe('learn --on, against serve', () => {
       /Context: +k8s-descompuesto\n +Server: +https:\/\/127.0.0.1:\d+\n +Creates: +the namespace k8sd-\w+, and in it ServiceAccount\/robot/,
     );
     expect(output).toMatch(
-      /ssh belongs to the simulated cluster[\s\S]*✗ robot.* secrets[\s\S]*Solved[\s\S]*is deleted/,
+      /ssh belongs to the simulated cluster[\s\S]*✗ The ServiceAccount robot.* secrets[\s\S]*Solved[\s\S]*is deleted/,
     );
     expect(output).toContain('violates PodSecurity "baseline:latest"');
     expect(output).not.toMatch(/-n shop|:shop:/);
