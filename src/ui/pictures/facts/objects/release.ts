@@ -1,5 +1,5 @@
 /** A Helm release. Helm stores each of its revisions as a Secret with the labels name, version and status. */
-import { type Release, unpackRelease } from '../../../../shell/laptop/commands/helm/releases/release.ts';
+import type { Release } from '../../../../shell/laptop/commands/helm/releases/release.ts';
 import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { decodeBase64 } from '../../../../sim/lib/base64.ts';
@@ -11,6 +11,7 @@ import type { Subject } from '../../subject/subject.ts';
 import { broken, type Detail, good, mask, type Thing, working } from '../thing.ts';
 import { excerptOf, publicExcerptOf } from './excerpt.ts';
 import { absenceOf } from './status.ts';
+import { storedReleaseOf } from './stored-release.lazy.ts';
 import { type ObjectWords, objectWordsIn } from './words.ts';
 
 /** What a picture says of a revision. */
@@ -65,7 +66,7 @@ function valuesOf(world: World, { values }: Content, words: ObjectWords): string
 
 function contentOf(secret: object): Content | undefined {
   if (!contents.has(secret)) {
-    const release = unpackRelease(decodeBase64(text(secret, 'data', 'release')) ?? '', {});
+    const release = storedReleaseOf(decodeBase64(text(secret, 'data', 'release')) ?? '');
     contents.set(secret, release && publicContentOf(release));
   }
   return contents.get(secret);
