@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { openTutor } from '../open-tutor.ts';
 
-test('no pod stands on a node before the scheduler chooses', async () => {
+test('no pod stands on a node before the replay tells of the choice', async () => {
   const screen = await openTutor(100, 'en', { lessonId: 'first-look' });
   onTestFinished(screen.close);
   await screen.settled();
@@ -19,5 +19,5 @@ test('no pod stands on a node before the scheduler chooses', async () => {
     }
     return cluster.stage('en', true).nodes.flatMap(({ pods }) => pods.listed).length;
   };
-  expect([await placedAt(/ReplicaSet controller/), await placedAt(/scheduler/)]).toEqual([0, 3]);
+  expect([await placedAt(/You ask/), await placedAt(/picks a node/)]).toEqual([0, 3]);
 });
