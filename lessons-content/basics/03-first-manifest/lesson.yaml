@@ -65,7 +65,7 @@ goals:
       - { reach: { from: pod/menu, to: "http://localhost/" } }
     stableFor: 1s
 hints:
-  - { say: indent, goals: [written], when: { failed: "apply … web.yaml", exists: pod/web, met: false }, unasked: true }
+  - { say: indent, goals: [written], when: { failed: "apply … web.yaml", exists: pod/web, met: false } }
   - { say: change, goals: [written] }
   - { say: apply, goals: [written] }
   - { say: events, goals: [menu] }

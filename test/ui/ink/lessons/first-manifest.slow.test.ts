@@ -40,7 +40,7 @@ test('a new image is no alarm, the pattern is whole beside a refused file, and a
   await run(manifest(''));
   expect(played.screen()).toContain('╭ web.yaml ─');
   await run('kubectl apply -f web.yaml');
-  expect(played.screen()).toContain('name belongs inside metadata');
+  await played.sees('name belongs inside metadata');
   expect(played.screen()).toMatch(pattern);
   await run(manifest('  '), 'kubectl apply -f web.yaml', 'sleep 10', 'sleep 3');
 
